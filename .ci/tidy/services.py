@@ -24,7 +24,7 @@ ALLOWED = [
     "--lambda-endpoint",  # The flag that fills the core's table of function URLs.
 ]
 STRING_OR_COMMENT = re.compile(r'("(?:[^"\\]|\\.)*"|\'\\?"\')|//[^\n]*', re.S)
-# One word of a name in any case style: `KmsHandle` and `KMS_HANDLE` have two.
+# One word of a name in any case style: `KmsKey` and `KMS_KEY` have two.
 WORD = re.compile(r"[A-Z]?[a-z]+\d*|[A-Z]+\d*(?![a-z])")
 
 

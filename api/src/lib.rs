@@ -2,7 +2,7 @@
 //!
 //! `api-wire` has the protocols and names no service. Each service is a crate in `api/services`.
 //! Code that serves one service depends on those two crates, not on this one. A new service is a
-//! crate, a row in [`services`] and a variant of [`services::Operation`].
+//! crate, a row in [`services`] and a variant of [`services::AnyOperation`].
 
 pub mod services;
 

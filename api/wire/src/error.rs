@@ -334,7 +334,8 @@ pub fn invalid(member: &str, reason: impl fmt::Display) -> ApiError {
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
 }
 
-/// The message for an account that has reached its quota. `what` is the plural of what is counted.
+/// The message for an account that has reached its quota. `resources` is the plural of what is
+/// counted.
 pub fn quota_reached(limit: u64, resources: &str) -> String {
     format!("The account has reached its limit of {limit} {resources} in this region.")
 }

@@ -3,8 +3,8 @@
 //! A request takes this path, and its reply the same path back:
 //!
 //! ```text
-//! protocol::recognise(table, head, body) -> Recognised { operation, framing, … }
-//!   request.authenticate() -> Call { caller, … }
+//! protocol::recognise(table, head, body) -> RecognisedRequest { operation, framing, … }
+//!   request.authenticate() -> ApiCall { caller, … }
 //!   call.decode::<Input>()           a decoder of `protocol`, then the operation's checks
 //!   … the node does the work …
 //! call.reply(&output, request_id)    an encoder of `protocol`
@@ -12,7 +12,7 @@
 //! ```
 //!
 //! Protocols are independent of services, and operations are independent of protocols. Differences
-//! between services are data: [`protocol::Service`], [`protocol::OperationSpec`] and
+//! between services are data: [`protocol::ServiceSpec`], [`protocol::OperationSpec`] and
 //! [`error::ErrorSpec`].
 //!
 //! Absent on purpose, here and in the services' crates: I/O, `async`, clocks and randomness.

@@ -22,8 +22,8 @@ thread_local! {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SharedText(pub Bytes);
 
-/// Runs a parser over a request body. A [`SharedText`] without escapes shares the body's memory. Other
-/// strings are copied.
+/// Runs a parser over a request body. A [`SharedText`] without escapes shares the body's memory.
+/// Other strings are copied.
 pub(crate) fn with_request_body<T>(request: &Bytes, read: impl FnOnce() -> T) -> T {
     REQUEST.set(request.clone());
     let value = read();

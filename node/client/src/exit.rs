@@ -1,4 +1,5 @@
-//! Exit codes. An error carries its code as a [`ExitFailure`], either as its cause or as its context.
+//! Exit codes. An error carries its code as a [`ExitFailure`], either as its cause or as its
+//! context.
 
 /// The part of `millrace --help` that lists the codes.
 pub const HELP: &str = "Exit codes:

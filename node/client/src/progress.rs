@@ -30,7 +30,7 @@ impl ProgressDisplay {
         }
     }
 
-    /// Reports that `left` items of `what` remain.
+    /// Reports that `left` items of `label` remain.
     pub fn set_remaining(&mut self, left: u64, label: &str) {
         self.total = self.total.max(left);
         if !std::io::stderr().is_terminal() {

@@ -73,7 +73,7 @@ impl DevSetup {
     /// The nodes share the inbox, and the limits of calls to functions.
     pub(super) fn services(&self) -> anyhow::Result<ServicesConfig> {
         let allows_private = self.allows_private_endpoints();
-        // `Dev::check` has reported the errors.
+        // `DevSettings::check` has reported the errors.
         let mut services = self.dev.shared.services(allows_private, &mut ConfigErrors::default());
         services.admin.is_dev = true;
         services.admin.omits_peeks = self.dev.demo;

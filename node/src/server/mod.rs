@@ -141,7 +141,7 @@ impl ServerSettings {
         self.addresses.seeds.iter().any(is_loopback)
     }
 
-    /// Checks the settings, and builds the configuration. `wrong` holds the errors found so far.
+    /// Checks the settings, and builds the configuration. `errors` holds the errors found so far.
     ///
     /// # Errors
     /// If settings are missing or out of range. All invalid settings are listed.

@@ -18,8 +18,8 @@
 //!                                  key-value rows ---> checkpoints, snapshots, digests
 //! ```
 //!
-//! - A log entry holds a [`CommandBatch`]. The leader stamps it with a time and a random seed, which are a
-//!   machine's only sources of time and randomness.
+//! - A log entry holds a [`CommandBatch`]. The leader stamps it with a time and a random seed,
+//!   which are a machine's only sources of time and randomness.
 //! - A machine exports its state as *rows*. The first byte of a row's key names its table
 //!   ([`tables`]). A *delta* holds the rows that changed since the previous delta. A checkpoint
 //!   writes a delta, so its cost depends on the changes and not on the size of the state.

@@ -172,7 +172,7 @@ pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<
 /// Durably starts an epoch with this closed replica as the only member. The call is safe to retry.
 ///
 /// A damaged replica first accepts its losses (`open/accept.rs`). A replica that was never used
-/// first gets the group's initial entry, which lists the `founders`.
+/// first gets the group's initial entry, which lists the `bootstrap_members`.
 pub(crate) async fn begin(
     deps: &GroupDeps,
     id: GroupId,

@@ -1,9 +1,9 @@
 //! Delivers the wakes of all state machines to the node's background workers.
 //!
 //! A state machine does no I/O. When an entry creates work, such as a message in the outbox, the
-//! machine emits a [`WorkerWake`]. Each worker subscribes to the kinds that it handles, and gets the set
-//! of groups to check. So no worker has to poll thousands of groups. `groups/listener.rs` has the
-//! workers' side.
+//! machine emits a [`WorkerWake`]. Each worker subscribes to the kinds that it handles, and gets
+//! the set of groups to check. So no worker has to poll thousands of groups. `groups/listener.rs`
+//! has the workers' side.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Weak};

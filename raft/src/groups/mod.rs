@@ -335,7 +335,7 @@ impl Groups {
     }
 
     /// Durably starts a new epoch with this node's closed replica as the only member: see
-    /// [`crate::group::epoch`]. Safe to retry. `founders` are the initial members, if this node is
+    /// [`crate::group::epoch`]. Safe to retry. `bootstrap_members` are the initial members, if this node is
     /// one.
     ///
     /// # Errors

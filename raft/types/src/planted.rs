@@ -153,8 +153,8 @@ pub const POISON: &[u8] = b"poison: the machine panics on this message";
 /// See [`PlantedBug::PoisonPanics`].
 pub const POISON_QUEUE: &str = "the-catalog-panics-on-this-queue";
 
-/// The bugs that the checkers must find. [`PlantedBug::PoisonPanics`] is not listed: nodes must survive
-/// it.
+/// The bugs that the checkers must find. [`PlantedBug::PoisonPanics`] is not listed: nodes must
+/// survive it.
 pub const BUGS: &[PlantedBug] = &[
     PlantedBug::AckBeforeSync,
     PlantedBug::AckBeforeWrite,

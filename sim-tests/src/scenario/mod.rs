@@ -1,6 +1,6 @@
 //! The plan of a run, generated from its seed: node and client counts, workloads and the fault
-//! schedule. A [`ReducedScenario`] removes parts without changing the rest. A [`RegressionCase`] saves a whole scenario
-//! in a file, so that it survives changes to the generator.
+//! schedule. A [`ReducedScenario`] removes parts without changing the rest. A [`RegressionCase`]
+//! saves a whole scenario in a file, so that it survives changes to the generator.
 
 use std::time::Duration;
 

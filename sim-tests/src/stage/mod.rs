@@ -132,7 +132,8 @@ impl SimStage {
         }
     }
 
-    /// Messages between two nodes take so long at most, unless they are [held up](SimStage::fix_latency).
+    /// Messages between two nodes take so long at most, unless they are [held
+    /// up](SimStage::fix_latency).
     pub fn delay(&mut self, a: u64, b: u64, latency: Duration) {
         if self.fixed_latency_links.contains(&(a.min(b), a.max(b))) {
             return;

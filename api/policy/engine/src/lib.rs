@@ -1,7 +1,7 @@
 //! Decides what IAM policies permit. The README beside this crate lists the rules.
 //!
-//! A [`CompiledPolicy`] is compiled once. [`evaluate`] then allocates only for conditions and variables.
-//! [`explain`] runs the same code, and also reports the statements that decided.
+//! A [`CompiledPolicy`] is compiled once. [`evaluate`] then allocates only for conditions and
+//! variables. [`explain`] runs the same code, and also reports the statements that decided.
 
 mod condition;
 mod context;

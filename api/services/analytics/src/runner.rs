@@ -14,7 +14,8 @@ pub const HEARTBEAT: Duration = Duration::from_secs(1);
 /// A runner stops acting this long after it sent the last heartbeat that was answered.
 pub const LEASE: Duration = Duration::from_secs(30);
 
-/// The input of `RunnerHeartbeat`, which returns [`RunnerAssignments`]. Only the operator may call it.
+/// The input of `RunnerHeartbeat`, which returns [`RunnerAssignments`]. Only the operator may call
+/// it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FlinkHeartbeat {
     /// The runner's id, which is new at each start. Up to 128 bytes.
@@ -44,7 +45,8 @@ pub struct FlinkHeartbeat {
 pub struct RunnerAssignments {
     /// In any order.
     pub assignments: Vec<RunnerAssignment>,
-    /// The ids in [`FlinkHeartbeat::stored`] that this cluster has deleted. Their remains should go.
+    /// The ids in [`FlinkHeartbeat::stored`] that this cluster has deleted. Their remains should
+    /// go.
     #[serde(default)]
     pub remove: Vec<String>,
 }
@@ -161,7 +163,7 @@ impl std::fmt::Debug for ApplicationCredentials {
 /// The actual state of a run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct RunReport {
-    /// See [`Run::number`].
+    /// See [`RunSettings::number`].
     pub run: u64,
     /// How far it has come.
     pub phase: RunPhase,
@@ -170,7 +172,8 @@ pub struct RunReport {
     /// Whether the job keeps restarting, or has been down for minutes.
     #[serde(default)]
     pub is_failing: bool,
-    /// After [`RunGoal::Interrupt`], the path of its latest checkpoint. It now counts as a snapshot.
+    /// After [`RunGoal::Interrupt`], the path of its latest checkpoint. It now counts as a
+    /// snapshot.
     pub kept: Option<String>,
     /// The cause of its latest failure, in up to 2,000 bytes.
     pub error: Option<String>,

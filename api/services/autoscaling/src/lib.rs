@@ -1,7 +1,7 @@
 //! Amazon EC2 Auto Scaling: its requests, responses and errors, and the rules of scaling.
 //!
 //! The wire types are generated from `operations.toml`. Every decision is a pure method of
-//! [`group::Group`].
+//! [`group::ScalingGroup`].
 
 use api_wire::protocol::{Codec, ServiceSpec};
 

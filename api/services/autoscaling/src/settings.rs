@@ -49,8 +49,8 @@ pub const PROCESSES: &[&str] = &[
     "InstanceRefresh",
     "ReplaceUnhealthy",
 ];
-/// The members in [`ScalingGroup::options`]. Only `DeletionProtection` has an effect: the others say how
-/// EC2 should place or replace machines.
+/// The members in [`ScalingGroup::options`]. Only `DeletionProtection` has an effect: the others
+/// say how EC2 should place or replace machines.
 const OPTIONS: &[&str] = &[
     "AvailabilityZoneDistribution",
     "AvailabilityZoneIds",

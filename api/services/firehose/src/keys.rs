@@ -162,7 +162,8 @@ impl BucketDestination {
 }
 
 /// Checks that a template gives keys that stores accept. Any other would block its stream. Only
-/// some stores accept an empty directory, so the node asks about [`BucketDestination::sample_prefixes`].
+/// some stores accept an empty directory, so the node asks about
+/// [`BucketDestination::sample_prefixes`].
 fn check_sample_keys(template: &str) -> Result<(), String> {
     let prefix = evaluate(template, NaiveDateTime::default(), 0)?;
     let mut directories = prefix.rsplit('/');

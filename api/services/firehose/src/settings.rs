@@ -139,7 +139,8 @@ pub struct ProcessingSteps {
     pub query: Option<String>,
     /// What `AppendDelimiterToRecord` appends.
     pub delimiter: Option<Vec<u8>>,
-    /// Whether dynamic partitioning is on. Then [`BucketDestination::partition`] labels each record.
+    /// Whether dynamic partitioning is on. Then [`BucketDestination::partition`] labels each
+    /// record.
     pub partitioned: bool,
     /// How long a dynamic partition with a rejected key is retried.
     #[serde(default)]

@@ -82,8 +82,8 @@ impl<K: Display> KinesisPage<K> {
         self.after.as_ref()
     }
 
-    /// Fills the page from items in ascending order, all after [`KinesisPage::after`]. Reads at most one
-    /// extra item. Returns the items and the next token.
+    /// Fills the page from items in ascending order, all after [`KinesisPage::after`]. Reads at
+    /// most one extra item. Returns the items and the next token.
     ///
     /// # Errors
     /// `ExpiredNextTokenException`.

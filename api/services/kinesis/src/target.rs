@@ -18,8 +18,8 @@ pub(super) trait AddressedRequest: ValidatedRequest {
     fn resolve(&self, caller: &Caller) -> Result<Self::Target, ApiError>;
 }
 
-/// Implements [`AddressedRequest`]. A row is the request, the constructor of its target with the members
-/// that it takes, and optionally a further check of the request.
+/// Implements [`AddressedRequest`]. A row is the request, the constructor of its target with the
+/// members that it takes, and optionally a further check of the request.
 macro_rules! addressed {
     ($($request:ty => $target:ident::$parse:ident($($member:ident),*) $(, $check:expr)?;)*) => {$(
         impl $crate::target::AddressedRequest for $request {

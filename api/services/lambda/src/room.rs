@@ -1,8 +1,8 @@
 //! How functions share the processes and the memory of one runner.
 //!
 //! Only the runner knows the invocations of all coordinators, so it decides what starts. Each poll
-//! has a copy of its [`RunnerCapacity`], and the coordinator applies the same rules to choose a runner.
-//! No running invocation is ever ended to make room, so the rules keep some room free.
+//! has a copy of its [`RunnerCapacity`], and the coordinator applies the same rules to choose a
+//! runner. No running invocation is ever ended to make room, so the rules keep some room free.
 
 use std::collections::BTreeMap;
 use std::ops::{Add, Sub};
@@ -149,7 +149,7 @@ impl RunnerCapacity {
         room
     }
 
-    /// Whether an invocation fits outside all reservations, and leaves `aside` free.
+    /// Whether an invocation fits outside all reservations, and leaves `headroom` free.
     fn fits(&self, demand: &InvocationDemand, headroom: Capacity) -> bool {
         let (share, own) = (self.share(demand), demand.capacity());
         let spare =

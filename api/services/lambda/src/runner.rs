@@ -1,8 +1,8 @@
 //! The protocol between runners and a cluster. It is an extension of Lambda's API.
 //!
 //! Each call is a POST with a JSON body to any node, signed for the service `lambda`. A runner
-//! keeps one [`RunnerPoll`] open for each coordinator, and sends the next as soon as it has the answer.
-//! Polls also are its heartbeats.
+//! keeps one [`RunnerPoll`] open for each coordinator, and sends the next as soon as it has the
+//! answer. Polls also are its heartbeats.
 //!
 //! An invocation outlives its coordinator. The next one answers the first poll only with its own
 //! term. The runner then shows its tickets, and after that answer repeats its reports.
@@ -17,7 +17,8 @@ use crate::room::{CapacityClaims, InvocationDemand, RunnerCapacity};
 
 /// `PollInvocations` takes a [`RunnerPoll`] and returns [`RunnerWork`].
 pub const POLL_PATH: &str = "/2026-12-01/runner/poll";
-/// `ReportInvocation` takes a [`InvocationReport`] and returns a [`RunnerWork::term`]. It is safe to retry.
+/// `ReportInvocation` takes a [`InvocationReport`] and returns a [`RunnerWork::term`]. It is safe
+/// to retry.
 pub const REPORT_PATH: &str = "/2026-12-01/runner/report";
 /// `PutFunctionLogs` takes [`ProcessLogs`].
 pub const LOGS_PATH: &str = "/2026-12-01/runner/logs";
@@ -71,7 +72,8 @@ pub struct RunnerPoll {
     /// The [`RunnerWork::term`] of the last answer, or 0.
     #[serde(default)]
     pub term: u64,
-    /// The [`FunctionInvocation::ticket`] of each of `running`, until this term has answered such a poll.
+    /// The [`FunctionInvocation::ticket`] of each of `running`, until this term has answered such a
+    /// poll.
     #[serde(default)]
     pub tickets: BTreeMap<String, String>,
 }

@@ -156,7 +156,7 @@ pub fn store_failed(reason: impl Display) -> ApiError {
     ApiError::new(&SERVICE_UNAVAILABLE, format!("The object store failed: {reason}"))
 }
 
-/// [`NOT_IMPLEMENTED`]. `what` is the object of a sentence.
+/// [`NOT_IMPLEMENTED`]. `feature` is the object of a sentence.
 pub fn not_implemented(feature: impl Display) -> ApiError {
     ApiError::new(&NOT_IMPLEMENTED, format!("This S3 gateway does not support {feature}."))
 }

@@ -39,7 +39,7 @@ pub(crate) fn caller_of_version_2(access_key: &str) -> Caller {
 }
 
 /// Verifies the head that [`S3Input::parse`] has completed. The body is checked later, by
-/// [`Payload`](crate::payload::Payload) with the returned chain.
+/// [`UploadPayload`](crate::payload::UploadPayload) with the returned chain.
 ///
 /// # Errors
 /// If the signature is malformed, wrong or expired, or leaves out an `x-amz-` header.

@@ -56,7 +56,7 @@ pub(super) fn invalid_subject() -> ApiError {
 }
 
 impl PublishedMessage {
-    /// The first step of validation. `place` is the message's path in the request.
+    /// The first step of validation. `path` is the message's path in the request.
     pub(super) fn check(
         message: UncheckedPublishMessage,
         path: &str,

@@ -20,7 +20,7 @@ const NUMBER_DIGITS_MAX: usize = 38;
 const SCALE_MIN: i64 = -128;
 const SCALE_END: i64 = 126;
 
-/// Checks a message's attributes and sorts them by name. `place` is the message's path in the
+/// Checks a message's attributes and sorts them by name. `path` is the message's path in the
 /// request.
 pub fn check(
     wire: Option<BTreeMap<String, PublishAttributeValue>>,

@@ -78,7 +78,7 @@ impl<K: Display> SnsPage<K> {
         SnsPage::check(token, &[operation, caller.region.as_str(), caller.account.as_str()], read)
     }
 
-    /// Sets the page size from `MaxResults`, which may be up to `most`.
+    /// Sets the page size from `MaxResults`, which may be up to `length_max`.
     pub(super) fn of_length(
         self,
         max_results: Option<WireInteger>,
@@ -99,8 +99,8 @@ impl<K: Display> SnsPage<K> {
         self.after.as_ref()
     }
 
-    /// Fills the page from items in ascending order, all after [`SnsPage::after`]. Reads at most one
-    /// extra item. Returns the items and the next token.
+    /// Fills the page from items in ascending order, all after [`SnsPage::after`]. Reads at most
+    /// one extra item. Returns the items and the next token.
     pub(super) fn fill<T>(
         &self,
         items: impl Iterator<Item = T>,

@@ -174,7 +174,7 @@ pub(crate) fn bad_character_in_attribute(attribute: &str, bad: BadCharacter) -> 
     ))
 }
 
-/// [`EMPTY_VALUE`]: the entry at `place`, from 1, has no such member, or an empty one. `entry` is
+/// [`EMPTY_VALUE`]: the entry at `position`, from 1, has no such member, or an empty one. `entry` is
 /// the query protocol's name for an entry.
 pub(crate) fn empty_value(entry: &str, position: usize, member: &str) -> ApiError {
     ApiError::new(&EMPTY_VALUE, format!("No Value Found for {entry}.{position}.{member}."))

@@ -68,8 +68,8 @@ impl QueueListPage {
         self.after.as_deref()
     }
 
-    /// Fills the page from names in ascending order, all after [`QueueListPage::after`]. Reads one extra
-    /// name to detect further pages. Returns the queues' URLs and the next token.
+    /// Fills the page from names in ascending order, all after [`QueueListPage::after`]. Reads one
+    /// extra name to detect further pages. Returns the queues' URLs and the next token.
     pub fn fill<'a>(
         &self,
         names: impl Iterator<Item = &'a str>,

@@ -10,7 +10,8 @@ use crate::generated::{Tag, specs};
 const TAGS_MAX: usize = 50;
 static INVALID_VALUE: ErrorSpec = ErrorSpec::sender("InvalidParameterValue");
 
-/// A session's tags and source identity. The fields are valid if [`SessionAttributes::new`] made them.
+/// A session's tags and source identity. The fields are valid if [`SessionAttributes::new`] made
+/// them.
 #[derive(Clone, Debug, Default)]
 pub struct SessionAttributes {
     /// Policies see them as `aws:PrincipalTag/KEY`.

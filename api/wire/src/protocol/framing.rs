@@ -150,7 +150,7 @@ impl Framing {
         (self.service.throttled)()
     }
 
-    /// The service's error for a request that would make `what` larger than `bytes_max`.
+    /// The service's error for a request that would make `subject` larger than `bytes_max`.
     pub fn too_large(self, subject: &str, bytes_max: usize) -> ApiError {
         let message = format!("The {subject} would be larger than the limit of {bytes_max} bytes.");
         ApiError::new(self.service.invalid, message)

@@ -122,8 +122,9 @@ impl<O> ServiceEntry<O> {
 
 /// An operation of any service in a table.
 pub trait ServiceOperation: Copy + Debug + 'static {
-    /// The protocols that calls of these operations can arrive in. A [`Call`](super::Call) compiles
-    /// only their decoders and encoders for each input and output, which saves build time and code.
+    /// The protocols that calls of these operations can arrive in. A [`ApiCall`](super::ApiCall)
+    /// compiles only their decoders and encoders for each input and output, which saves build time
+    /// and code.
     const PROTOCOLS: &'static [Codec] = Codec::ALL;
 
     /// Its row.

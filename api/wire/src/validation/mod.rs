@@ -1,8 +1,8 @@
 //! Validation of requests against their service's model, with AWS's messages.
 //!
 //! The code that `api/codegen` generates is built on this module. A request is decoded into a
-//! struct whose members are all optional. [`Validate`] applies a [`ShapeRule`] to each member, collects
-//! the [`Violations`], and builds the struct that handlers get.
+//! struct whose members are all optional. [`Validate`] applies a [`ShapeRule`] to each member,
+//! collects the [`Violations`], and builds the struct that handlers get.
 
 mod enumeration;
 mod rules;
@@ -59,7 +59,7 @@ pub trait ValidatedRequest: Validate {
     /// Validates a decoded request.
     ///
     /// # Errors
-    /// [`Request::REJECTION`], which lists the violations.
+    /// [`ValidatedRequest::REJECTION`], which lists the violations.
     fn validated(unchecked: Self::Unchecked) -> Result<Self, ApiError> {
         let mut violations = Violations::default();
         let request = Self::validate(unchecked, &MemberPath::ROOT, &mut violations);
@@ -68,7 +68,8 @@ pub trait ValidatedRequest: Validate {
     }
 }
 
-/// A handler's input that is built from a valid request. Implementing this makes it an [`OperationInput`].
+/// A handler's input that is built from a valid request. Implementing this makes it an
+/// [`OperationInput`].
 pub trait FromRequest: Sized {
     /// The generated request.
     type Request: ValidatedRequest;

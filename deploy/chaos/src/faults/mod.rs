@@ -1,10 +1,10 @@
-//! What goes wrong. A fault is a file with a [`ChaosFault`] in it, and a line in [`FAULTS`]; if seeds
-//! may draw it, one in [`DEFAULT_FAULTS`].
+//! What goes wrong. A fault is a file with a [`ChaosFault`] in it, and a line in [`FAULTS`]; if
+//! seeds may draw it, one in [`DEFAULT_FAULTS`].
 //!
 //! A fault is told as a story: it does something, says so, waits until it is over, and mends what
 //! it broke. When a run is interrupted the wait ends at once, so that the mending is always done.
-//! What a target cannot do is an [`UnsupportedFault`](crate::target::UnsupportedFault) before the fault has
-//! begun, and leaves it out.
+//! What a target cannot do is an [`UnsupportedFault`](crate::target::UnsupportedFault) before the
+//! fault has begun, and leaves it out.
 
 use std::future::Future;
 use std::ops::Range;

@@ -23,7 +23,7 @@ const CANCEL_STEPS: i32 = 10_000;
 const NOT_FOLLOWABLE: &str = "--follow filters and projects one stream, and cannot group, sort or \
     join; for continuous results, run a Flink application: see `millrace analytics --help`";
 
-/// Runs the statement at `place`, and prints its rows.
+/// Runs the statement at `span`, and prints its rows.
 pub(crate) fn run(
     script: &str,
     span: Range<usize>,

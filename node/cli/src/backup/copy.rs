@@ -46,7 +46,7 @@ pub(super) struct BackupCopier {
     pub(super) latest: RefCell<SharedCopies>,
     /// The latest finished copy of each group. An earlier run's stands in if this run's fails.
     pub(super) usable: RefCell<SharedCopies>,
-    /// When `known` was last stored.
+    /// When `latest` was last stored.
     pub(super) progress_saved_at: Cell<Instant>,
 }
 

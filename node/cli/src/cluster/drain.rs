@@ -58,7 +58,7 @@ impl AdminClient {
     }
 }
 
-/// The unreachable nodes, except `but`.
+/// The unreachable nodes, except `except`.
 fn unreachable_nodes(status: &pb::ClusterStatus, except: u64) -> Vec<u64> {
     let silent = status.nodes.iter().filter(|node| !node.alive && node.id != except);
     silent.map(|node| node.id).collect()

@@ -105,10 +105,10 @@ fn unserved_groups(status: &pb::ClusterStatus) -> usize {
     unserved.count()
 }
 
-/// Like `look`, but for `millrace status`, which also accepts an admin listener.
+/// Like `poll_status`, but for `millrace status`, which also accepts an admin listener.
 ///
 /// # Errors
-/// As for `look`.
+/// As for `poll_status`.
 pub(crate) async fn run(
     env: &Env,
     operator: &OperatorFlags,

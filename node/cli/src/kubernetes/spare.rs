@@ -41,8 +41,8 @@ pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
     }
 }
 
-/// Whether a group would lose its majority with `me`, although it could keep one. `lag` has the
-/// replicas that answered.
+/// Whether a group would lose its majority with `this_node`, although it could keep one. `lag` has
+/// the replicas that answered.
 fn majority_needs(replicas: &[u64], lag: &BTreeMap<u64, u64>, this_node: u64) -> bool {
     let majority = replicas.len() / 2 + 1;
     let others = || replicas.iter().filter(|node| **node != this_node);

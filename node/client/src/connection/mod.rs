@@ -51,7 +51,7 @@ impl ApiConnection {
     /// The `Account`, `Arn` and `UserId` of the credentials. This needs no permission.
     ///
     /// # Errors
-    /// As for [`Connection::notify`].
+    /// As for [`ApiConnection::notify`].
     pub async fn identity(&mut self) -> anyhow::Result<Value> {
         self.query("sts", "2011-06-15", "GetCallerIdentity", &[]).await
     }
@@ -94,7 +94,7 @@ impl ApiConnection {
     /// Calls an SNS operation with form-style member names, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the response is not JSON.
+    /// As for [`ApiConnection::call`], or if the response is not JSON.
     pub async fn notify(
         &mut self,
         operation: &str,
@@ -106,7 +106,7 @@ impl ApiConnection {
     /// Calls an IAM operation with form-style member names, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::notify`].
+    /// As for [`ApiConnection::notify`].
     pub async fn iam(
         &mut self,
         operation: &str,
@@ -118,7 +118,7 @@ impl ApiConnection {
     /// Calls an operation of the query protocol, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::notify`].
+    /// As for [`ApiConnection::notify`].
     pub async fn query(
         &mut self,
         service: &str,
@@ -171,7 +171,7 @@ impl ApiConnection {
     /// Calls a Kinesis operation and returns its output, if it has any.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the response is not JSON.
+    /// As for [`ApiConnection::call`], or if the response is not JSON.
     pub async fn stream(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.stream_bytes(operation, input.to_string().into()).await?;
         output(&body)
@@ -180,7 +180,7 @@ impl ApiConnection {
     /// Calls a Kinesis operation. `input` and the response are encoded JSON.
     ///
     /// # Errors
-    /// As for [`Connection::call`].
+    /// As for [`ApiConnection::call`].
     pub async fn stream_bytes(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
         self.send("kinesis", of_stream(operation), input).await
     }
@@ -188,7 +188,7 @@ impl ApiConnection {
     /// Calls a Kinesis operation that responds with an event stream, and returns the body.
     ///
     /// # Errors
-    /// As for [`Connection::call`].
+    /// As for [`ApiConnection::call`].
     pub async fn events(&mut self, operation: &str, input: &Value) -> anyhow::Result<Incoming> {
         let request = of_stream(operation).body(input.to_string().into())?;
         let answer = self.sign_and_send("kinesis", request).await?;
@@ -214,7 +214,7 @@ impl ApiConnection {
     /// Signs a request for `service`, sends it, and returns the response's body.
     ///
     /// # Errors
-    /// As for [`Connection::call`].
+    /// As for [`ApiConnection::call`].
     pub async fn send(
         &mut self,
         service: &str,
@@ -286,7 +286,7 @@ impl ApiConnection {
     /// Calls an SQS operation with JSON values, and returns its output, if it has any.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the response is not JSON.
+    /// As for [`ApiConnection::call`], or if the response is not JSON.
     pub async fn call_sqs(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.call(operation, input.to_string().into()).await?;
         output(&body)

@@ -1,8 +1,9 @@
 //! The role that each operator's call needs, on the peer port and on the admin port.
 //!
-//! Only [`CertificateRole::Backup`] may obtain a message or a secret. The other replies have names, numbers
-//! and error texts. No call takes an address, so an operator cannot direct data to another machine.
-//! Calls between nodes all need [`CertificateRole::Node`] (`raft/src/peers/server/mod.rs`).
+//! Only [`CertificateRole::Backup`] may obtain a message or a secret. The other replies have names,
+//! numbers and error texts. No call takes an address, so an operator cannot direct data to another
+//! machine. Calls between nodes all need [`CertificateRole::Node`]
+//! (`raft/src/peers/server/mod.rs`).
 //!
 //! A rejected call is not recorded in the journal. Otherwise a viewer could displace its events.
 

@@ -18,7 +18,7 @@ const GREETING_TIMEOUT: Duration = Duration::from_secs(3);
 /// A node's reply and its decoded record.
 pub(crate) type HandshakeAnswer = (HelloReply, NodeRecord);
 
-/// Builds a handshake request that only introduces `me`.
+/// Builds a handshake request that only introduces `this_node`.
 pub(crate) fn hello(this_node: &NodeRecord) -> HelloRequest {
     HelloRequest { node: this_node.encode_to_vec().into(), ..Default::default() }
 }

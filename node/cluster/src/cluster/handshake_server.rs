@@ -151,8 +151,8 @@ enum Admission {
     Rejected,
 }
 
-/// `founders` is empty on a node that joined later. `votes_unknown` is true if an unregistered node
-/// with the caller's id votes in the catalog.
+/// `bootstrap_members` is empty on a node that joined later. `votes_unknown` is true if an
+/// unregistered node with the caller's id votes in the catalog.
 fn admission(
     bootstrap_members: &[BootstrapMember],
     votes_unknown: bool,

@@ -145,7 +145,7 @@ impl NodeParts {
         (bootstrap_members, identity.catalog_epoch())
     }
 
-    /// Discards a replica from an epoch before `noted`. Returns the epoch to start in.
+    /// Discards a replica from an epoch before `saved_epoch`. Returns the epoch to start in.
     async fn leave_older_epoch(&self, saved_epoch: u64) -> anyhow::Result<u64> {
         let had = self.groups.log_on_disk(GroupId::CATALOG).await?;
         if had.is_some_and(|had| had.epoch() < saved_epoch) {

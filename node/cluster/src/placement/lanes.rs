@@ -66,8 +66,8 @@ struct Closed {
 }
 
 impl PlacementTask {
-    /// Finds the groups among `these` that are placed here and not open. Unused ones are parked.
-    /// The others are queued to be opened.
+    /// Finds the groups among `candidates` that are placed here and not open. Unused ones are
+    /// parked. The others are queued to be opened.
     pub(super) fn queue_placed(&mut self, candidates: &BTreeSet<GroupId>) {
         let closed: Vec<Closed> = self.catalog.read(|c| {
             self.hold.update(c);

@@ -211,8 +211,8 @@ impl Default for SaturationThresholds {
 
 /// The default of [`NodeConfig::replace_after`]. It is longer than a machine takes to reboot.
 pub const REPLACE_AFTER: Duration = Duration::from_secs(600);
-/// The default of [`NodeConfig::park_after`]. It outlasts a client's pauses, yet is short enough that
-/// thousands of queues used only once cost little.
+/// The default of [`NodeConfig::park_after`]. It outlasts a client's pauses, yet is short enough
+/// that thousands of queues used only once cost little.
 pub const PARK_AFTER: Duration = Duration::from_secs(30);
 /// The default of [`NodeConfig::checkpoint_bytes`].
 pub const CHECKPOINT_BYTES: u64 = 256 << 20;

@@ -1,4 +1,4 @@
-//! Adapts a `Stream` to the I/O traits that hyper's connection pool requires.
+//! Adapts a `NetStream` to the I/O traits that hyper's connection pool requires.
 //!
 //! The pool needs hyper's `Connection` trait, which Rust's orphan rule allows only on a local type.
 //! All methods delegate to the stream.

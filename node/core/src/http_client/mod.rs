@@ -122,7 +122,7 @@ impl HttpClient {
         self.post_within(url, headers, body, ResponseLimits::DEFAULT).await
     }
 
-    /// Like [`Client::post`], with other limits.
+    /// Like [`HttpClient::post`], with other limits.
     ///
     /// # Errors
     /// If there is no response, with a human-readable reason.

@@ -2,7 +2,7 @@
 //!
 //! A cached key implies that KMS allowed its use. So an entry serves only the principal that
 //! requested it, and only until a key or an alias changes. A user whose policies change gets a new
-//! `Identity`, and therefore new entries.
+//! `CallerIdentity`, and therefore new entries.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -34,7 +34,8 @@ pub trait Permissions<I>: Sized {
 ///
 /// ```text
 /// node_core::permissions! { Kinesis, |context, input|
-///     PutRecord, PutRecords => context.authorize_input(&context.action(), input, &Keys::default());
+///     PutRecord, PutRecords =>
+///         context.authorize_input(&context.action(), input, &ConditionKeys::default());
 /// }
 /// ```
 #[macro_export]
@@ -176,7 +177,8 @@ impl ServiceRequest<'_> {
     /// `millrace:OPERATION`, which no wildcard for AWS's actions grants.
     ///
     /// # Errors
-    /// As for [`ServiceRequest::authorize`]. Callers outside the operator's account are always denied.
+    /// As for [`ServiceRequest::authorize`]. Callers outside the operator's account are always
+    /// denied.
     pub fn authorize_cluster(&self, target: &PolicyTarget) -> Result<(), ApiError> {
         let action = format!("millrace:{}", self.call.operation.0.name);
         if self.requester.account() == Some(AccountId::default_account().as_str()) {

@@ -25,9 +25,9 @@ pub struct MessageTransfer<'a> {
     pub to: Arn<'a>,
     /// The partition's index. A retry must use the same one.
     pub partition: u64,
-    /// See [`Accept::origin`](raft::command::queue::Accept::origin).
+    /// See [`AcceptMessages::origin`](raft::command::queue::AcceptMessages::origin).
     pub origin: u64,
-    /// See [`Accept::ended_before`](raft::command::queue::Accept::ended_before).
+    /// See [`AcceptMessages::ended_before`](raft::command::queue::AcceptMessages::ended_before).
     pub ended_before: u64,
     /// The subject of messages for a topic.
     pub subject: &'a str,

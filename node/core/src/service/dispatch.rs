@@ -79,7 +79,8 @@ macro_rules! handlers {
     };
 }
 
-/// A handler's view of a request: the [`ServiceRequest`], which it dereferences to, and its service.
+/// A handler's view of a request: the [`ServiceRequest`], which it dereferences to, and its
+/// service.
 pub struct HandlerContext<'a, S> {
     /// The service's own state.
     pub service: &'a S,

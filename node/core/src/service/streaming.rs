@@ -78,7 +78,8 @@ impl StreamingRequest<'_> {
     }
 
     /// Identifies the caller. `head` must have the session token where Signature Version 4 puts it.
-    /// The service then calls [`ServiceRequest::check_permissions`], and at the end [`ServiceRequest::finish`].
+    /// The service then calls [`ServiceRequest::check_permissions`], and at the end
+    /// [`ServiceRequest::finish`].
     ///
     /// # Errors
     /// If the mode is enforce and the caller is not authenticated, or if it is throttled.

@@ -58,7 +58,8 @@ impl ServiceRequest<'_> {
         updated.await.map(drop)
     }
 
-    /// Like [`ServiceRequest::update`], but edits the parsed resource, and returns it as the call left it.
+    /// Like [`ServiceRequest::update`], but edits the parsed resource, and returns it as the call
+    /// left it.
     pub async fn edit<R: ParsedResource + Clone>(
         &self,
         key: &ResourceKey,
@@ -107,9 +108,9 @@ impl ServiceRequest<'_> {
         self.backend.catalog.read(|c| c.cached_record(&invocation))
     }
 
-    /// Like [`ServiceRequest::update_catalog`], but does not recognise retries, so a call may use it many
-    /// times. The plan must return no command once its change is applied, or its resource is
-    /// deleted.
+    /// Like [`ServiceRequest::update_catalog`], but does not recognise retries, so a call may use
+    /// it many times. The plan must return no command once its change is applied, or its resource
+    /// is deleted.
     pub fn update_catalog_idempotently<'a>(
         &'a self,
         plan: &'a (dyn Fn() -> Result<Option<CatalogOp>> + Sync),

@@ -1,4 +1,5 @@
-//! Objects for the gateway and for other services. Every write passes through [`GatewayObjects::write`].
+//! Objects for the gateway and for other services. Every write passes through
+//! [`GatewayObjects::write`].
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -80,7 +81,8 @@ impl GatewayObjects {
     /// a time. A stream that fails leaves no object.
     ///
     /// # Errors
-    /// The stream's error, or S3's, such as `AccessDenied`. See [`ObjectStore::call`] for the outcome.
+    /// The stream's error, or S3's, such as `AccessDenied`. See [`ObjectStore::call`] for the
+    /// outcome.
     pub async fn put(
         &self,
         requester: &Requester,

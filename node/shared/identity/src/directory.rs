@@ -119,7 +119,8 @@ impl<'a> AccountDirectory<'a> {
         self.by_arn(kind, reference).ok_or_else(|| no_such_entity(missing))
     }
 
-    /// Like [`AccountDirectory::get`] for a policy, with the message that AWS has when one is attached.
+    /// Like [`AccountDirectory::get`] for a policy, with the message that AWS has when one is
+    /// attached.
     pub fn attachable(&self, arn: &str) -> Result<IamEntity<'a>> {
         self.get(EntityKind::Policy, arn)
             .map_err(|error| not_attachable(error, &format!("Policy {arn}")))

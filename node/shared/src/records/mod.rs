@@ -1,8 +1,8 @@
 //! The records that alarms and Auto Scaling share, with transactions.
 //!
 //! Each account and region has one group of items, created at the first write. A record is one
-//! item, in JSON. A [`RecordTransaction`] changes several records in one log entry, if none that it has
-//! read has changed since.
+//! item, in JSON. A [`RecordTransaction`] changes several records in one log entry, if none that it
+//! has read has changed since.
 
 use std::sync::Arc;
 

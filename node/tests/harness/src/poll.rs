@@ -5,10 +5,10 @@ use std::time::{Duration, Instant};
 const INTERVAL_MIN: Duration = Duration::from_millis(25);
 const INTERVAL_MAX: Duration = Duration::from_millis(250);
 
-/// Asks until `ask` answers with something.
+/// Asks until `check` answers with something.
 ///
 /// # Errors
-/// After `limit`, a sentence with `what` was waited for.
+/// After `limit`, a sentence with `description` was waited for.
 pub fn until<T>(
     limit: Duration,
     description: &str,

@@ -58,9 +58,9 @@ impl Release {
     }
 }
 
-/// A file that reaches the limit of [`NodeProcess::limit_files`] is to be an error, as a full disk is,
-/// and not the end by a signal. What a shell ignores, the program that takes its place ignores as
-/// well.
+/// A file that reaches the limit of [`NodeProcess::limit_files`] is to be an error, as a full disk
+/// is, and not the end by a signal. What a shell ignores, the program that takes its place ignores
+/// as well.
 const IGNORING_FILE_LIMIT: &str = r#"trap '' XFSZ; exec "$0" "$@""#;
 
 /// How long a node may take to stop when asked politely.

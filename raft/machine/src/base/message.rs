@@ -3,10 +3,10 @@
 //! A backlog may hold millions of messages, so the delivery state is packed tightly.
 //! `message_row.rs` encodes a message for checkpoints.
 //!
-//! A [`DeliveryTurn`] decides which message group of a FIFO queue is served next. A group has the turn of
-//! its first message. New messages take turns in send order. A message that becomes visible again
-//! gets a turn behind all others. So groups rotate while consumers fail, and are served by age
-//! while consumers delete.
+//! A [`DeliveryTurn`] decides which message group of a FIFO queue is served next. A group has the
+//! turn of its first message. New messages take turns in send order. A message that becomes visible
+//! again gets a turn behind all others. So groups rotate while consumers fail, and are served by
+//! age while consumers delete.
 //!
 //! These orders were recorded on AWS, with groups g1, g2 and g3 sent in this order:
 //! - g1 and g2 were received and timed out: g3, g1, g2.

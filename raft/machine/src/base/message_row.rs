@@ -147,7 +147,7 @@ impl MessageRow {
         self.origins.as_ref().map_or(&[], |origins| &origins.0)
     }
 
-    /// Whether this is a block that the store adds to a [`Run`](crate::Run).
+    /// Whether this is a block that the store adds to a [`BlockRun`](crate::BlockRun).
     pub fn joins_run(&self) -> bool {
         self.joins_run
     }

@@ -186,7 +186,8 @@ impl StoredPayload {
         }
     }
 
-    /// Reads several payloads that have no [`Run`], in order. Neighbours in a file share one read.
+    /// Reads several payloads that have no [`BlockRun`], in order. Neighbours in a file share one
+    /// read.
     pub(crate) fn read_all(payloads: &[StoredPayload]) -> io::Result<Vec<PackedPayload>> {
         StoredPayload::read_in_place(payloads).or_else(|_| {
             // Every payload is read, so that all damage is reported at once.

@@ -100,11 +100,12 @@ pub struct EntryNumbers {
 /// The reply to any command.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct EventsReply {
-    /// For [`Begin`], the first intent's number, or 0 if the backlog is full. For
+    /// For [`BeginIntents`], the first intent's number, or 0 if the backlog is full. For
     /// [`EventsOp::Reserve`], the first sequencer.
     #[prost(uint64, tag = "1")]
     pub first: u64,
-    /// A [`Commit`] did nothing, because another write to one of its objects may have overlapped.
+    /// A [`CommitEvents`] did nothing, because another write to one of its objects may have
+    /// overlapped.
     #[prost(bool, tag = "2")]
     pub is_in_doubt: bool,
 }

@@ -1,8 +1,8 @@
 //! The contents of a Raft log: batches of commands. Each command's reply is defined next to it.
 //!
 //! A node turns an API call into a command for one group. The group's leader gathers commands into
-//! a [`CommandBatch`], and every replica applies it. Each kind of machine has a command type, whose `op`
-//! field selects the operation.
+//! a [`CommandBatch`], and every replica applies it. Each kind of machine has a command type, whose
+//! `op` field selects the operation.
 //!
 //! All are protobuf messages, so that neighbouring releases understand each other. `raft/tags.txt`
 //! lists all tags. Wire types (in `api`) and state types are separate, and can change freely.

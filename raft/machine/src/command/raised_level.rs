@@ -35,7 +35,8 @@ pub fn raised_level(kind: MachineKind, command: &[u8]) -> Option<FeatureLevel> {
 /// Blanks the commands that set a level above `known`, in builds with planted bugs.
 ///
 /// They stand in for the operations of the next release, which this one could not decode. So a
-/// replica diverges in the simulation if it fails to stop before an entry of [`FeatureLevel::NEXT`].
+/// replica diverges in the simulation if it fails to stop before an entry of
+/// [`FeatureLevel::NEXT`].
 pub fn without_newer(
     kind: MachineKind,
     mut batch: CommandBatch,

@@ -1,9 +1,9 @@
 //! A partition's part in a move task (`StartMessageMoveTask`), which empties a dead-letter queue.
 //!
-//! The catalog holds the task. The leader reads the `movable` messages and proposes a `Move` that
-//! names their targets, which puts them into the outbox. The partition counts each arrival in its
-//! replicated state, so the progress is exact. A task moves only messages that were here at its
-//! start.
+//! The catalog holds the task. The leader reads the `movable` messages and proposes a
+//! `MoveMessages` that names their targets, which puts them into the outbox. The partition counts
+//! each arrival in its replicated state, so the progress is exact. A task moves only messages that
+//! were here at its start.
 
 use bytes::Bytes;
 use prost::Message as _;

@@ -2,8 +2,8 @@
 //!
 //! Two Raft groups cannot change atomically. So a departing message stays in the backlog, hidden
 //! from consumers, and gets a numbered entry here. The leader sends the entries to their targets,
-//! which ignore duplicates ([`crate::base::outbox`]). An `Acknowledge` command then removes the
-//! message, or makes it ready again if it was returned.
+//! which ignore duplicates ([`crate::base::outbox`]). An `AcknowledgeOutbox` command then removes
+//! the message, or makes it ready again if it was returned.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

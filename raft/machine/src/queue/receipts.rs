@@ -1,4 +1,4 @@
-//! The commands that take a receipt handle: `Delete`, `ChangeVisibility` and `UndoReceive`.
+//! The commands that take a receipt handle: `DeleteMessages`, `ChangeVisibility` and `UndoReceive`.
 //!
 //! A receipt names a message's sequence and one of its deliveries. This file decides whether an old
 //! receipt is still valid.

@@ -1,8 +1,9 @@
 //! Lets an operator redrive, delete or release single messages, chosen by their sequences.
 //!
-//! `Describe` reads what the caller needs to choose a target for each message, and `Select` acts. A
-//! redrive puts a message into the outbox, where it cannot be redriven again, so it moves once. All
-//! outcomes are decided before anything changes, so a dry run reports the same ones.
+//! `DescribeMessages` reads what the caller needs to choose a target for each message, and
+//! `SelectMessages` acts. A redrive puts a message into the outbox, where it cannot be redriven
+//! again, so it moves once. All outcomes are decided before anything changes, so a dry run reports
+//! the same ones.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -155,7 +156,8 @@ impl Queue {
     }
 }
 
-/// The payloads that a `Describe` must read. It reads one at a time, because each can be 1 MiB.
+/// The payloads that a `DescribeMessages` must read. It reads one at a time, because each can be 1
+/// MiB.
 struct PendingDescription(Vec<(u64, MessagePayload)>);
 
 impl PendingReply for PendingDescription {

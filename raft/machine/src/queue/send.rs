@@ -1,11 +1,11 @@
 //! The commands that add messages to a partition, or prevent a message from being added twice.
 //!
-//! - `Send` appends messages. A FIFO queue skips those with a known deduplication id.
-//! - `Accept` takes each message of another group's outbox once ([`crate::base::outbox`]).
+//! - `SendMessages` appends messages. A FIFO queue skips those with a known deduplication id.
+//! - `AcceptMessages` takes each message of another group's outbox once ([`crate::base::outbox`]).
 //! - [`ClaimIds`] assigns a deduplication id to one partition, to deduplicate across a FIFO queue.
-//! - `Fence` resolves a send from before the queue gained partitions. The retry now maps to another
-//!   partition, while the first attempt may still reach this one. A fence returns that attempt's
-//!   reply, or ensures that the attempt never takes effect.
+//! - `FenceSend` resolves a send from before the queue gained partitions. The retry now maps to
+//!   another partition, while the first attempt may still reach this one. A fence returns that
+//!   attempt's reply, or ensures that the attempt never takes effect.
 
 use raft_types::Millis;
 use raft_types::planted::{POISON, PlantedBug, draw, planted};

@@ -146,7 +146,7 @@ impl Queue {
         MessageCounts { visible: total - in_flight - delayed, in_flight, delayed }
     }
 
-    /// Returns the version of the current settings, or 0 before the first `Configure`.
+    /// Returns the version of the current settings, or 0 before the first `ConfigureQueue`.
     pub fn config_version(&self) -> u64 {
         self.settings.version
     }

@@ -1,9 +1,9 @@
 //! Uses a shard as the buffer of a delivery stream, which holds records until they are delivered.
 //!
 //! A shard becomes a buffer with its first buffer command, and has no retention. Each record waits
-//! for some [stages](BufferStage), such as processing or delivery, which its partition key encodes. Each
-//! stage has a cursor, and a block is dropped when all cursors have passed it. A cursor changes
-//! only by compare-and-set, so the command of a deposed leader has no effect.
+//! for some [stages](BufferStage), such as processing or delivery, which its partition key encodes.
+//! Each stage has a cursor, and a block is dropped when all cursors have passed it. A cursor
+//! changes only by compare-and-set, so the command of a deposed leader has no effect.
 
 use raft_types::Millis;
 

@@ -106,8 +106,8 @@ pub struct Shard {
     objects: TierObjects,
     blocks: SealedBlocks,
     open: OpenBlock,
-    /// The log entry that is being applied, if the engine has passed it to `trace`. A checkpoint
-    /// can then refer to the records in the log, and need not write them again.
+    /// The log entry that is being applied, if the engine has passed it to `set_current_entry`. A
+    /// checkpoint can then refer to the records in the log, and need not write them again.
     current_entry: Option<TracedEntry>,
     /// When the last record arrived, even if it has expired since.
     last_arrived: Millis,

@@ -1,8 +1,8 @@
 //! Lets a shard move its oldest sealed blocks to a bucket, to free local disk.
 //!
-//! The leader uploads consecutive blocks as one *object*, and proposes `Tier` (`base/tier`). Each
-//! replica then drops those blocks. A shard's extents are ranges of record indexes. This file also
-//! has the queries that span both objects and local blocks.
+//! The leader uploads consecutive blocks as one *object*, and proposes `TierBlocks` (`base/tier`).
+//! Each replica then drops those blocks. A shard's extents are ranges of record indexes. This file
+//! also has the queries that span both objects and local blocks.
 
 use raft_types::Millis;
 

@@ -1,10 +1,10 @@
-//! Records how far each subscriber of a topic has got: the commands `Advance` and `CatchUp`.
+//! Records how far each subscriber of a topic has got: the commands `FinishRound` and `CatchUp`.
 //!
-//! The leader delivers new messages to all subscribers in a *round*, and then proposes `Advance`.
-//! Subscribers share one position, so a round costs the same state for any number of them. One that
-//! failed is *behind*: it gets its own position, which `CatchUp` moves.
+//! The leader delivers new messages to all subscribers in a *round*, and then proposes
+//! `FinishRound`. Subscribers share one position, so a round costs the same state for any number of
+//! them. One that failed is *behind*: it gets its own position, which `CatchUp` moves.
 //!
-//! Only `Advance` returns a subscriber to the shared position, and only for the current round.
+//! Only `FinishRound` returns a subscriber to the shared position, and only for the current round.
 //! Otherwise an old leader's round, which skipped a subscriber, could mark it as up to date.
 
 use std::collections::{BTreeMap, BTreeSet};

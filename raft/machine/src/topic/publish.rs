@@ -1,8 +1,9 @@
 //! Appends messages to a topic's log, each exactly once.
 //!
-//! `Publish` comes from clients, and `Accept` from another Raft group's outbox. Three things can
-//! repeat a message, and each has its check. An SDK's retry gets the cached reply. An outbox's
-//! resend is caught by the inbox. A known deduplication id yields the original message's id.
+//! `PublishMessages` comes from clients, and `AcceptPublished` from another Raft group's outbox.
+//! Three things can repeat a message, and each has its check. An SDK's retry gets the cached reply.
+//! An outbox's resend is caught by the inbox. A known deduplication id yields the original
+//! message's id.
 
 use raft_types::planted::{PlantedBug, planted};
 

@@ -1,8 +1,8 @@
 //! The table of a topic's subscriptions, with an index for each way to find one.
 //!
-//! Deliveries use a subscription's number, and clients use its id. `Subscribe` looks up the
-//! endpoint, to avoid duplicates. An ended subscription stays for 48 hours if it has a token that
-//! can restore it. The commands that change the table are in `subscribe.rs`.
+//! Deliveries use a subscription's number, and clients use its id. `CreateSubscription` looks up
+//! the endpoint, to avoid duplicates. An ended subscription stays for 48 hours if it has a token
+//! that can restore it. The commands that change the table are in `subscribe.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Included, Unbounded};

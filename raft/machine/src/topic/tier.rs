@@ -1,8 +1,9 @@
 //! Lets a topic move the oldest messages of its archive to a bucket, to free local disk.
 //!
-//! The leader uploads consecutive messages as one *object*, and proposes `Tier` (`base/tier`). Each
-//! replica then drops them from its log. Each message is one block of the object. A message moves
-//! only after its delivery round, so only replays and lagging subscribers read the bucket.
+//! The leader uploads consecutive messages as one *object*, and proposes `TierBlocks`
+//! (`base/tier`). Each replica then drops them from its log. Each message is one block of the
+//! object. A message moves only after its delivery round, so only replays and lagging subscribers
+//! read the bucket.
 
 use raft_types::Millis;
 

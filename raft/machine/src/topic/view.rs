@@ -150,7 +150,7 @@ impl Topic {
     }
 
     /// Returns the number of the next round of deliveries: see
-    /// [`Advance`](crate::command::topic::Advance).
+    /// [`FinishRound`](crate::command::topic::FinishRound).
     pub fn round(&self) -> u64 {
         self.progress.rounds
     }

@@ -22,7 +22,7 @@ const RESEND_MS_MAX: u64 = 3_600_000;
 /// The tolerated difference between two nodes' clocks.
 const SKEW_MS_MAX: u64 = 1_000;
 
-/// The outcome of a recent `Close`.
+/// The outcome of a recent `CloseFragment`.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct CloseReceipt {
     #[prost(uint64, tag = "1")]

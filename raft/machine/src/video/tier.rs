@@ -1,8 +1,9 @@
 //! Lets a video stream move its oldest blocks to a bucket, to free local disk.
 //!
-//! The leader uploads consecutive blocks as one *object*, and proposes `Tier` (`base/tier`). Each
-//! replica then drops those blocks. They may be parts of fragments or sealed pages of the index. A
-//! block is as old as its page. The pages' summaries stay in memory, and decide what expires.
+//! The leader uploads consecutive blocks as one *object*, and proposes `TierBlocks` (`base/tier`).
+//! Each replica then drops those blocks. They may be parts of fragments or sealed pages of the
+//! index. A block is as old as its page. The pages' summaries stay in memory, and decide what
+//! expires.
 
 use std::ops::Range;
 

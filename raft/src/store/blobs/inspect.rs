@@ -57,7 +57,8 @@ impl BlobStore {
         Ok(PayloadFileList { lost: lost.map(|(_, entry)| entry.file).collect(), present })
     }
 
-    /// Returns the chunks of a group's checkpoint that lie in the files selected by `is_wake_requested`.
+    /// Returns the chunks of a group's checkpoint that lie in the files selected by
+    /// `is_wake_requested`.
     fn chunks(&self, group: GroupId, is_wanted: impl Fn(u64) -> bool) -> Vec<(u64, ChunkEntry)> {
         if let Some(index) = self.indexes.lock().get(&group) {
             let chunks = index.chunks.iter().filter(|(_, entry)| is_wanted(entry.file));

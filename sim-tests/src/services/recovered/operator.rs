@@ -9,7 +9,7 @@ use crate::world::names;
 /// The replicas of each group in the simulation.
 const REPLICAS: usize = 3;
 
-/// The topic's group as node `asked` sees it, and whether all nodes answered.
+/// The topic's group as node `via_node` sees it, and whether all nodes answered.
 pub(super) async fn group(via_node: u64, topic: &str) -> Option<(pb::Group, bool)> {
     let status = status(via_node).await?;
     let all_answer = status.nodes.iter().all(|node| node.alive);

@@ -46,7 +46,8 @@ impl AlarmDefinition {
         &points[points.len().saturating_sub(self.periods())..]
     }
 
-    /// The state that the points of [`AlarmDefinition::window`] call for. `None` keeps the current one.
+    /// The state that the points of [`AlarmDefinition::window`] call for. `None` keeps the current
+    /// one.
     pub fn decide(&self, points: &[PeriodValue], now_ms: u64) -> Option<StateValue> {
         let points = self.evaluated(points);
         if self.has_too_few_samples(points) {

@@ -1,7 +1,8 @@
 //! Metric math: lists of `MetricDataQuery`, as `GetMetricData` and alarms have them.
 //!
-//! A [`QueryPlan`] is a validated list. Its caller reads the plan's [`MetricSource`]s and passes their points
-//! to [`QueryPlan::evaluate`]. The rules are those of "Using metric math" in CloudWatch's user guide.
+//! A [`QueryPlan`] is a validated list. Its caller reads the plan's [`MetricSource`]s and passes
+//! their points to [`QueryPlan::evaluate`]. The rules are those of "Using metric math" in
+//! CloudWatch's user guide.
 
 mod evaluate;
 mod label;

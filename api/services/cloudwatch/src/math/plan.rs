@@ -87,8 +87,8 @@ impl QueryPlan {
     /// Checks the queries of an alarm, except for their `AccountId`.
     ///
     /// # Errors
-    /// Those of [`QueryPlan::new`]. `ValidationError` unless they return exactly one time series, have
-    /// one period, and do not use `SEARCH`.
+    /// Those of [`QueryPlan::new`]. `ValidationError` unless they return exactly one time series,
+    /// have one period, and do not use `SEARCH`.
     pub(crate) fn for_alarm(given: &[MetricDataQuery]) -> Result<QueryPlan, ApiError> {
         let metrics = given.iter().filter(|query| query.metric_stat.is_some()).count();
         if metrics.max(given.len() - metrics) > ALARM_QUERIES_MAX {

@@ -72,7 +72,7 @@ pub struct ItemPositionRange {
 }
 
 impl ItemPositionRange {
-    /// The part of the range after `place`.
+    /// The part of the range after `position`.
     pub fn after(self, position: ItemPosition) -> Option<ItemPositionRange> {
         let next = u128::from_be_bytes(position).checked_add(1)?;
         let first = self.first.max(next.to_be_bytes());

@@ -12,8 +12,8 @@ use super::number::DecimalNumber;
 use super::{AttributeValue, DEPTH_MAX, ItemAttributes};
 use crate::errors::{invalid, invalid_parameters};
 
-/// An unchecked attribute value. It is a sixth the size of its [`AttributeValueMembers`], so that long lists fit
-/// the budget of a request.
+/// An unchecked attribute value. It is a sixth the size of its [`AttributeValueMembers`], so that
+/// long lists fit the budget of a request.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(from = "AttributeValueMembers")]
 pub(crate) enum UncheckedAttributeValue {

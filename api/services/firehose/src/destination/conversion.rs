@@ -15,7 +15,8 @@ impl DeliverySettings {
     /// The tag that chooses `parquet`, `avro` or `csv`. AWS's requests have no member for it.
     pub const FORMAT_TAG: &str = "millrace:format";
 
-    /// Replaces Parquet by the format that [`DeliverySettings::FORMAT_TAG`] names, if `tags` have it.
+    /// Replaces Parquet by the format that [`DeliverySettings::FORMAT_TAG`] names, if `tags` have
+    /// it.
     ///
     /// # Errors
     /// If the format is unknown, or records are not converted. Then nothing changes.

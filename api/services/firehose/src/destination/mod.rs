@@ -1,4 +1,5 @@
-//! A stream's destination as its user wrote it, and the checks that turn it into [`DeliverySettings`].
+//! A stream's destination as its user wrote it, and the checks that turn it into
+//! [`DeliverySettings`].
 //!
 //! AWS's model has three nearly equal structures for a destination: to create, to update and to
 //! describe it. All three are one JSON document here. The generated code has checked its types.

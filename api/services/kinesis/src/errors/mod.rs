@@ -55,7 +55,7 @@ pub fn dry_run() -> ApiError {
     )
 }
 
-/// The account has reached a quota. `what` is the plural of what is counted.
+/// The account has reached a quota. `resources` is the plural of what is counted.
 pub fn too_many_streams(limit: u64, resources: &str) -> ApiError {
     ApiError::new(&LIMIT_EXCEEDED, api_wire::error::quota_reached(limit, resources))
 }

@@ -42,8 +42,8 @@ struct Coverage {
 
 /// Whether all conditions of a branch hold together.
 ///
-/// `wanted` are the conditions on values, all others are on absence. `places` has the values that
-/// fulfil the former, and all values at the keys of the latter.
+/// `wanted` are the conditions on values, all others are on absence. `locations` has the values
+/// that fulfil the former, and all values at the keys of the latter.
 ///
 /// A value does not count as present if it is in another element than values that fulfil earlier
 /// conditions. Later ones do not matter: event-ruler visits keys in their order.

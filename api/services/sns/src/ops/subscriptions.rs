@@ -112,7 +112,8 @@ impl FromRequest for ConfirmationAttempt {
 #[derive(Debug)]
 pub struct SubscriptionUpdate {
     pub subscription: SubscriptionRef,
-    /// The change, which still has to be [applied](SubscriptionAttributeChange::apply_to) to the subscription.
+    /// The change, which still has to be [applied](SubscriptionAttributeChange::apply_to) to the
+    /// subscription.
     pub change: SubscriptionAttributeChange,
 }
 

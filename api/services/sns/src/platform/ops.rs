@@ -192,7 +192,8 @@ impl FromRequest for PlatformEndpointListing {
 }
 
 impl ListEndpointsByPlatformApplicationOutput {
-    /// Fills the page from endpoints that are sorted by their numbers, all after [`SnsPage::after`].
+    /// Fills the page from endpoints that are sorted by their numbers, all after
+    /// [`SnsPage::after`].
     pub fn new(
         page: &SnsPage<u64>,
         endpoints: impl Iterator<Item = (u64, EndpointRef, DeviceAttributes)>,

@@ -98,7 +98,8 @@ impl GetQueueAttributes {
 #[derive(Debug)]
 pub struct SetQueueAttributes {
     pub queue: QueueRef,
-    /// The attributes, yet to be [applied](QueueAttributeChanges::apply_to) to the queue's present ones.
+    /// The attributes, yet to be [applied](QueueAttributeChanges::apply_to) to the queue's present
+    /// ones.
     pub changes: QueueAttributeChanges,
     /// The new redrive policy as the caller wrote it, which rejections quote.
     pub redrive_policy: Option<String>,

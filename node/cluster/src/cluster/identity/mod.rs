@@ -48,7 +48,7 @@ impl NodeIdentity {
         &self.contents.known_peers
     }
 
-    /// Enters a later catalog epoch, and saves `acquaintances` as the peers to contact.
+    /// Enters a later catalog epoch, and saves `known_peers` as the peers to contact.
     ///
     /// # Errors
     /// If the write fails. Nothing has changed then.
@@ -215,8 +215,8 @@ impl NodeIdentity {
         Ok(identity)
     }
 
-    /// Promises to bootstrap only with `founder`. Returns false if that conflicts with an earlier
-    /// promise.
+    /// Promises to bootstrap only with `bootstrap_member`. Returns false if that conflicts with an
+    /// earlier promise.
     ///
     /// A node that is itself a founder yields to a lower id. The promises that it collected are
     /// then void, because [`NodeIdentity::create_cluster`] rechecks its own promise.
@@ -240,7 +240,8 @@ impl NodeIdentity {
         Ok(true)
     }
 
-    /// Withdraws the promise to `founder`, which has since reported that it is not bootstrapping.
+    /// Withdraws the promise to `bootstrap_member`, which has since reported that it is not
+    /// bootstrapping.
     ///
     /// # Errors
     /// If the write fails. The promise stands then.
@@ -255,8 +256,8 @@ impl NodeIdentity {
         self.persist(IdentityRecord { promised_to, ..self.contents.clone() })
     }
 
-    /// Bootstraps a cluster with `founders`, which have all promised. Returns false if this node
-    /// has yielded to another founder meanwhile.
+    /// Bootstraps a cluster with `bootstrap_members`, which have all promised. Returns false if
+    /// this node has yielded to another founder meanwhile.
     ///
     /// # Errors
     /// If the write fails. No cluster is created then.

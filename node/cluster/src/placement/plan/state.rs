@@ -60,7 +60,7 @@ impl<'a> PlanState<'a> {
         self.nodes.get(&node).is_some_and(|node| node.is_open)
     }
 
-    /// Picks the best open node for a replica in addition to `beside`. One without space is the
+    /// Picks the best open node for a replica in addition to `existing`. One without space is the
     /// last resort: the replica then waits there for room.
     pub(super) fn best_node(&self, group: &PlacedGroup, existing: &[u64]) -> Option<u64> {
         let free = self

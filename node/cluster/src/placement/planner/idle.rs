@@ -18,7 +18,7 @@ pub(super) struct PlanInputs {
     pub(super) nodes: Vec<PlanNode>,
     /// The catalog's version.
     pub(super) version: u64,
-    /// See [`Survey::resized`](crate::placement::survey::Survey::resized).
+    /// See [`PlacementSurvey::resized`](crate::placement::survey::PlacementSurvey::resized).
     pub(super) resized: u64,
 }
 

@@ -167,7 +167,7 @@ impl PlacementSurvey {
     }
 
     /// A group's effective size. An unreported group is unknown at first. It counts as empty after
-    /// a timeout, once all nodes in `there` have responded.
+    /// a timeout, once all nodes in `reachable` have responded.
     pub(crate) fn bytes(&self, group: u64, reachable: &BTreeSet<NodeId>) -> Option<u64> {
         let is_over = self.started_at.elapsed() >= TIMEOUT && self.answered.is_superset(reachable);
         self.sizes.bytes(group).or(is_over.then_some(0))
@@ -233,7 +233,7 @@ pub(crate) async fn parked_on(
     Ok(parked.map(|report| (GroupId(report.group), report.last)).collect())
 }
 
-/// Fetches all pages of reports. `ask` gets the last group of the previous page.
+/// Fetches all pages of reports. `start_round` gets the last group of the previous page.
 async fn all<F>(start_round: impl Fn(u64) -> F) -> Result<Vec<Report>, PeerCallError>
 where
     F: Future<Output = Result<pb::SizesReply, PeerCallError>>,

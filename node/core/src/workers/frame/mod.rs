@@ -10,8 +10,8 @@
 //!             └─ check later ─┴───────── pause ───────────────────┘
 //! ```
 //!
-//! A [`WorkerWake`] reports an event in a group, such as a new leader. If the [`Worker`] wakes on that
-//! event, the group is scheduled for a cheap check. If the check finds work, the group gets a
+//! A [`WorkerWake`] reports an event in a group, such as a new leader. If the [`Worker`] wakes on
+//! that event, the group is scheduled for a cheap check. If the check finds work, the group gets a
 //! *turn* ([`WorkerTurn`]): a task that runs `Worker::work`. An idle group costs nothing between
 //! wakes.
 //!

@@ -28,7 +28,7 @@ const HISTORY_CODE_BYTES_MAX: u64 = 512 << 20;
 #[derive(Clone, Default)]
 pub(crate) struct ApplicationRecord {
     pub(crate) key: ResourceKey,
-    /// See [`runner::Application::id`].
+    /// See [`runner::ApplicationIdentity::id`].
     pub(crate) id: String,
     /// In whole seconds, because Terraform drops the fraction before it deletes.
     pub(crate) created_ms: u64,

@@ -16,7 +16,7 @@ use crate::permissions::action;
 pub(super) type AlarmContext<'a> = node_core::service::HandlerContext<'a, CloudWatch>;
 
 // Policies can test an alarm's tags, which are not in the catalog. So each of these handlers gets
-// its alarms from `authorized`.
+// its alarms from `get_authorized`.
 node_core::permissions! { CloudWatch, |context, input|
     PutMetricAlarmInput, PutCompositeAlarmInput, DeleteAlarmsInput, SetAlarmStateInput,
     EnableAlarmActionsInput, DisableAlarmActionsInput, DescribeAlarmsInput,

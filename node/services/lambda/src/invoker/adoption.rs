@@ -1,7 +1,8 @@
 //! Lets an invocation outlive its coordinator and its caller.
 //!
-//! A runner keeps each invocation's [`InvocationTicket`], and then its result, until the outcome is settled.
-//! A new coordinator adopts these invocations, and keeps them until the ticket's owner comes.
+//! A runner keeps each invocation's [`InvocationTicket`], and then its result, until the outcome is
+//! settled. A new coordinator adopts these invocations, and keeps them until the ticket's owner
+//! comes.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -55,7 +56,7 @@ pub(super) struct RunnerHoldings {
     adopted: Notify,
 }
 
-/// The contents of [`Invocation::ticket`](api_lambda::runner::Invocation::ticket).
+/// The contents of [`FunctionInvocation::ticket`](api_lambda::runner::FunctionInvocation::ticket).
 #[derive(Serialize, Deserialize)]
 struct Issued {
     version_arn: String,

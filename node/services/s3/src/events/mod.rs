@@ -2,7 +2,7 @@
 //!
 //! A bucket's rules are in its catalog record (`configure.rs`). A write that matches one is
 //! bracketed by two log entries (`intent.rs`) in the group of the bucket's account and region
-//! (`raft::machine::events`). That group's leader delivers (`courier.rs`), and finishes what lost
+//! (`raft::machine::events`). That group's leader delivers (`sender.rs`), and finishes what lost
 //! writers began (`settler.rs`). That includes their multipart uploads (`uploads.rs`).
 
 use std::sync::Arc;

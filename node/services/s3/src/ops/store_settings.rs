@@ -112,7 +112,7 @@ async fn remove_lifecycle(cx: &S3Context<'_>) -> Result<(), ApiError> {
     remove(cx, Operation::GetBucketLifecycleConfiguration, Operation::DeleteBucketLifecycle).await
 }
 
-/// Sends the request's operation with a document. `what` is the object of a sentence.
+/// Sends the request's operation with a document. `setting` is the object of a sentence.
 async fn configure(cx: &S3Context<'_>, document: Body, setting: &str) -> Result<(), ApiError> {
     let request = cx.for_store(document);
     match cx.objects.store.call(request).await {

@@ -139,7 +139,8 @@ impl ClusterSigner {
         self.sign_all(version, vec![text]).await?.pop().context("a signature is missing")
     }
 
-    /// Like [`ClusterSigner::sign`], for many messages. The signatures are in the order of the strings.
+    /// Like [`ClusterSigner::sign`], for many messages. The signatures are in the order of the
+    /// strings.
     pub(crate) async fn sign_all(
         &self,
         version: topic_attributes::SignatureVersion,

@@ -97,7 +97,8 @@ pub(super) async fn take(
     }
 }
 
-/// Like `take`, for the known partitions only. [`QueueOutcome::QueueGrew`] means that there are more.
+/// Like `take`, for the known partitions only. [`QueueOutcome::QueueGrew`] means that there are
+/// more.
 async fn take_from(
     context: &Context<'_>,
     queue: &QueueView,

@@ -46,7 +46,8 @@ pub(crate) struct FragmentEnd {
 
 /// A fragment that is on disk on a majority of replicas.
 pub(crate) struct PersistedFragment {
-    /// Differs from the number of [`FragmentWriter::begin`] if the fragment was resent or overtaken.
+    /// Differs from the number of [`FragmentWriter::begin`] if the fragment was resent or
+    /// overtaken.
     pub(crate) number: u64,
     pub(crate) is_resend: bool,
 }

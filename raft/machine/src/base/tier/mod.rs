@@ -1,9 +1,9 @@
 //! Tiered storage moves a group's oldest blocks from the nodes' disks to objects in a bucket.
 //!
 //! Long retention then needs little local disk space. The leader writes consecutive blocks to an
-//! object ([`TierUpload`]), and proposes a command. Each replica then drops these blocks, and keeps 64
-//! bytes for the object ([`TierObjects`]). A read names the byte ranges that it needs ([`RemoteRead`]).
-//! The node does the I/O and the encryption, so the machine stays pure.
+//! object ([`TierUpload`]), and proposes a command. Each replica then drops these blocks, and keeps
+//! 64 bytes for the object ([`TierObjects`]). A read names the byte ranges that it needs
+//! ([`RemoteRead`]). The node does the I/O and the encryption, so the machine stays pure.
 //!
 //! An object contains its blocks in the format of payload files, and then an index. Replicas keep
 //! the checksum of the index, which has the checksum of each block.

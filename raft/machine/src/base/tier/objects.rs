@@ -225,7 +225,7 @@ impl TierObjects {
         blocks.len()
     }
 
-    /// Drops the oldest objects while `is_gone` holds for them.
+    /// Drops the oldest objects while `is_expired` holds for them.
     pub(crate) fn drop_while(&mut self, is_expired: impl Fn(TierExtent) -> bool) {
         while self.front().is_some_and(&is_expired)
             && let Some((number, page)) = self.pages.first()

@@ -1,9 +1,9 @@
 //! Plans and encodes the upload of a group's oldest blocks to a bucket.
 //!
 //! An upload is due when enough old blocks fill an object, or when the oldest has waited too long.
-//! The leader's node then takes an [`TierUpload`], and reads, encodes and sends it a few MiB at a time.
-//! [`TierUpload::finish`] returns the command that replaces those blocks with the object on all
-//! replicas (`objects.rs`).
+//! The leader's node then takes an [`TierUpload`], and reads, encodes and sends it a few MiB at a
+//! time. [`TierUpload::finish`] returns the command that replaces those blocks with the object on
+//! all replicas (`objects.rs`).
 
 use std::collections::VecDeque;
 use std::io;

@@ -292,8 +292,8 @@ impl<T: WindowValue> WindowLoader<T> {
         Ok(())
     }
 
-    /// Builds the window and its index. `end` is the saved [`ExpiringWindow::end`], and `now` is the
-    /// machine's time.
+    /// Builds the window and its index. `end` is the saved [`ExpiringWindow::end`], and `now` is
+    /// the machine's time.
     pub(crate) fn finish(self, end: u64, now: Millis) -> Result<ExpiringWindow<T>, LoadError> {
         let mut window =
             ExpiringWindow { blocks: NumberedRing::load(self.blocks, end)?, now, ..self.window };

@@ -24,8 +24,8 @@ use crate::command::cluster::{EnterEpoch, RecoverGroup};
 /// The catalog's versions in an epoch begin at this number times the epoch.
 pub(in crate::catalog) const VERSIONS_PER_EPOCH: u64 = 1 << 32;
 /// What an epoch adds to group ids. A topic's id must fit in 35 bits
-/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`VERSIONS_PER_EPOCH`]
-/// exceeds in the eighth epoch. This step leaves room for more than 400.
+/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which
+/// [`VERSIONS_PER_EPOCH`] exceeds in the eighth epoch. This step leaves room for more than 400.
 pub(in crate::catalog) const GROUPS_STEP: u64 = 1 << 26;
 /// Later epochs are ignored, so that versions cannot overflow.
 const EPOCHS_MAX: u64 = 1 << 31;

@@ -37,7 +37,7 @@ pub struct CreateResource {
     /// For a stream, the initial shards. They replace `partitions`.
     #[prost(message, optional, tag = "8")]
     pub stream: Option<StreamRecord>,
-    /// The account's limits, by the number of their [`Quota`](super::Quota).
+    /// The account's limits, by the number of their [`QuotaKind`](super::QuotaKind).
     #[prost(btree_map = "int32, uint64", tag = "9")]
     pub quotas: BTreeMap<i32, u64>,
     /// Whether a deleted name is free as soon as its groups have closed.

@@ -20,8 +20,8 @@ pub use values::{
 };
 
 /// An item whose key starts with this is work for the leader, such as an alarm. Its group is not
-/// parked, and writing it raises [`Wake::WorkItem`](crate::Wake::WorkItem). A digest that starts
-/// so by chance only keeps its group open.
+/// parked, and writing it raises [`WorkerWake::WorkItem`](crate::WorkerWake::WorkItem). A digest
+/// that starts so by chance only keeps its group open.
 pub const WORK_PREFIX: &[u8; 4] = b"work";
 
 /// One command to a group of items.

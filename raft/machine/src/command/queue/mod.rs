@@ -107,10 +107,10 @@ pub struct QueueReply {
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum QueueAnswer {
-    /// The reply to [`Send`].
+    /// The reply to [`SendMessages`].
     #[prost(message, tag = "1")]
     Sent(SentMessages),
-    /// The reply to [`Receive`].
+    /// The reply to [`ReceiveMessages`].
     #[prost(message, tag = "2")]
     Received(ReceivedMessages),
     /// The reply to all other commands.
@@ -119,13 +119,13 @@ pub enum QueueAnswer {
     /// The whole command was rejected: one of [`QueueOutcome`], as a number.
     #[prost(enumeration = "QueueOutcome", tag = "4")]
     Rejected(i32),
-    /// The reply to [`Claim`].
+    /// The reply to [`ClaimIds`].
     #[prost(message, tag = "5")]
     Claimed(ClaimedIds),
-    /// The reply to [`Describe`].
+    /// The reply to [`DescribeMessages`].
     #[prost(message, tag = "6")]
     Described(DescribedMessages),
-    /// The reply to [`Select`].
+    /// The reply to [`SelectMessages`].
     #[prost(message, tag = "7")]
     Selected(SelectedMessages),
 }
@@ -160,7 +160,7 @@ pub enum QueueOutcome {
     TooManyInFlight = 7,
     /// The attempt id was used before, and its messages have changed since.
     AttemptNotRetryable = 8,
-    /// The send never takes effect here: see [`Fence`].
+    /// The send never takes effect here: see [`FenceSend`].
     Fenced = 9,
     /// Ends a long poll, because the queue has gained partitions. The node sends this, not the
     /// machine.
@@ -168,11 +168,11 @@ pub enum QueueOutcome {
 }
 
 /// Drops a bounded number of messages that are past their retention. The leader proposes this while
-/// there are any. Replies [`Outcomes`] with no outcome.
+/// there are any. Replies [`QueueOutcomes`] with no outcome.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct ExpireMessages {}
 
-/// Removes every message, also those in flight and delayed. Replies [`Outcomes`]
+/// Removes every message, also those in flight and delayed. Replies [`QueueOutcomes`]
 /// with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct PurgeMessages {
@@ -181,7 +181,7 @@ pub struct PurgeMessages {
     pub forced: bool,
 }
 
-/// Copies the settings that the machine needs from the catalog. Replies [`Outcomes`] with no
+/// Copies the settings that the machine needs from the catalog. Replies [`QueueOutcomes`] with no
 /// outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ConfigureQueue {

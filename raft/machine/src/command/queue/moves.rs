@@ -9,7 +9,7 @@ use bytes::Bytes;
 use raft_types::GroupId;
 
 /// Accepts messages from another partition, each once: an entry at or below that origin's highest
-/// number is a duplicate. Replies [`Outcomes`](super::Outcomes) with one outcome.
+/// number is a duplicate. Replies [`QueueOutcomes`](super::QueueOutcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AcceptMessages {
     /// The sending group, or a subscription ([`origin_of_subscription`]).
@@ -35,7 +35,7 @@ pub struct IncomingMessage {
     pub message_id: Bytes,
     #[prost(bytes = "bytes", tag = "3")]
     pub body: Bytes,
-    /// An encoded [`Attributes`](super::Attributes).
+    /// An encoded [`StoredAttributes`](super::StoredAttributes).
     #[prost(bytes = "bytes", tag = "4")]
     pub attributes: Bytes,
     /// When the message was first sent.
@@ -80,8 +80,9 @@ const OF_SUBSCRIPTION: u64 = 1 << 63;
 const OF_DEAD_LETTERS: u64 = 1 << 62;
 const SUBSCRIPTION_BITS: u32 = 27;
 
-/// The value of [`AcceptMessages::origin`] for messages from a topic. Each subscription is one origin, and
-/// its dead letters are another, because a queue accepts an origin's messages only in order.
+/// The value of [`AcceptMessages::origin`] for messages from a topic. Each subscription is one
+/// origin, and its dead letters are another, because a queue accepts an origin's messages only in
+/// order.
 ///
 /// # Panics
 /// If the group id needs more than 35 bits, or the subscription number more than 27.
@@ -93,7 +94,7 @@ pub fn origin_of_subscription(topic: GroupId, subscription: u64, dead_letters: b
 
 /// Puts messages into the outbox for a move task. A task covers the messages that existed at its
 /// first command. Of those listed here, only the ones that a receive could take are moved, in
-/// order. Replies [`Outcomes`](super::Outcomes) with one outcome.
+/// order. Replies [`QueueOutcomes`](super::QueueOutcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct MoveMessages {
     /// The number of the task. A command of an older task than the latest one does nothing.
@@ -119,7 +120,7 @@ pub struct MessageToMove {
 }
 
 /// Removes all entries of the outbox up to a number that are for one partition. Replies
-/// [`Outcomes`](super::Outcomes) with one outcome.
+/// [`QueueOutcomes`](super::QueueOutcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AcknowledgeOutbox {
     /// The group of the destination partition.

@@ -1,8 +1,8 @@
 //! The commands of a queue's consumers: receiving, deleting, and changing visibility timeouts.
 //!
 //! A receive hides messages for a while, so it changes the state and goes through the log. Each
-//! delivery has a [`DeliveryReceipt`], which the node turns into SQS's receipt handle. Later commands name
-//! the message by that receipt.
+//! delivery has a [`DeliveryReceipt`], which the node turns into SQS's receipt handle. Later
+//! commands name the message by that receipt.
 
 use bytes::Bytes;
 
@@ -19,9 +19,9 @@ pub struct ReceiveMessages {
     /// A message with this many receives goes to the dead-letter queue instead; 0 for never.
     #[prost(uint32, tag = "3")]
     pub receives_max: u32,
-    /// The dead-letter queue's partitions. The message group selects one ([`crate::queue::share`]).
-    /// If the list is empty, no message leaves. It is not packed, so that one element is encoded
-    /// like a single number.
+    /// The dead-letter queue's partitions. The message group selects one
+    /// ([`crate::queue::partition_of_group`]). If the list is empty, no message leaves. It is not
+    /// packed, so that one element is encoded like a single number.
     #[prost(uint64, repeated, packed = "false", tag = "4")]
     pub dead_letters: Vec<u64>,
     /// FIFO: SQS's `ReceiveRequestAttemptId`, which identifies retries of this receive; or empty.
@@ -87,14 +87,15 @@ pub struct DeliveryReceipt {
     pub delivery: u32,
 }
 
-/// Removes messages. Replies [`Outcomes`](super::Outcomes), one for each receipt.
+/// Removes messages. Replies [`QueueOutcomes`](super::QueueOutcomes), one for each receipt.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DeleteMessages {
     #[prost(message, repeated, tag = "1")]
     pub receipts: Vec<DeliveryReceipt>,
 }
 
-/// Changes visibility timeouts. Replies [`Outcomes`](super::Outcomes), one for each entry.
+/// Changes visibility timeouts. Replies [`QueueOutcomes`](super::QueueOutcomes), one for each
+/// entry.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ChangeVisibility {
     #[prost(message, repeated, tag = "1")]
@@ -102,7 +103,7 @@ pub struct ChangeVisibility {
 }
 
 /// Takes back deliveries whose bodies could not be decrypted. They no longer count as receives, so
-/// they lead to no dead letter. Replies [`Outcomes`](super::Outcomes) with no outcome.
+/// they lead to no dead letter. Replies [`QueueOutcomes`](super::QueueOutcomes) with no outcome.
 ///
 /// The next delivery reuses the receipt. So this command has the invocation of its receive, whose
 /// cached reply it replaces.

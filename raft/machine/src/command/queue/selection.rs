@@ -1,8 +1,8 @@
 //! The commands with which an operator redrives, deletes or releases chosen messages of a queue.
 //!
 //! SQS can act only on messages that a consumer has received. These commands name messages by their
-//! sequences instead, so they need no receipt. [`DescribeMessages`] finds where each message came from, and
-//! [`SelectMessages`] acts on it.
+//! sequences instead, so they need no receipt. [`DescribeMessages`] finds where each message came
+//! from, and [`SelectMessages`] acts on it.
 
 use bytes::Bytes;
 
@@ -30,7 +30,7 @@ pub struct MessageDescription {
     /// Message group, or empty.
     #[prost(string, tag = "2")]
     pub group: String,
-    /// See [`Attributes::source`](super::Attributes::source).
+    /// See [`StoredAttributes::source`](super::StoredAttributes::source).
     #[prost(string, tag = "3")]
     pub source: String,
     /// The size of the message attributes, as SQS counts it.
@@ -38,8 +38,8 @@ pub struct MessageDescription {
     pub attribute_bytes: u64,
 }
 
-/// Redrives, deletes or releases messages. Replies [`SelectedMessages`], or `Rejected(TooManyInFlight)` if
-/// the outbox is full.
+/// Redrives, deletes or releases messages. Replies [`SelectedMessages`], or
+/// `Rejected(TooManyInFlight)` if the outbox is full.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SelectMessages {
     /// What happens to the messages.

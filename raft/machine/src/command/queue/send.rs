@@ -1,8 +1,8 @@
 //! The commands of a queue's producers, and the stored form of a message's attributes.
 //!
 //! [`SendMessages`] adds messages to one partition. Two more commands keep a send from taking effect twice
-//! across partitions. [`FenceSend`] handles a retry after the queue has gained partitions. [`ClaimIds`]
-//! decides which partition may use a FIFO deduplication id.
+//! across partitions. [`FenceSend`] handles a retry after the queue has gained partitions.
+//! [`ClaimIds`] decides which partition may use a FIFO deduplication id.
 
 use bytes::Bytes;
 
@@ -14,8 +14,8 @@ pub struct SendMessages {
 }
 
 /// Resolves an earlier attempt with the same idempotency key, which mapped to this partition before
-/// the queue grew. Replies [`SentMessages`] if that send took effect. Otherwise it never will: this command
-/// and the late send both get `Rejected(Fenced)`.
+/// the queue grew. Replies [`SentMessages`] if that send took effect. Otherwise it never will: this
+/// command and the late send both get `Rejected(Fenced)`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct FenceSend {}
 
@@ -25,8 +25,8 @@ pub struct SendEntry {
     /// The body: UTF-8, or an [envelope](crate::command::envelope).
     #[prost(bytes = "bytes", tag = "1")]
     pub body: Bytes,
-    /// Message attributes and stored system attributes, an encoded [`StoredAttributes`]; empty if there
-    /// are none. The machine does not look inside.
+    /// Message attributes and stored system attributes, an encoded [`StoredAttributes`]; empty if
+    /// there are none. The machine does not look inside.
     #[prost(bytes = "bytes", tag = "2")]
     pub attributes: Bytes,
     /// The delay before the message is visible. It already includes the queue's default.

@@ -6,7 +6,7 @@
 use bytes::Bytes;
 
 /// A delivery's fields other than its text, encoded into
-/// [`Incoming::attributes`](crate::command::queue::Incoming::attributes). The request is built from
+/// [`IncomingMessage::attributes`](crate::command::queue::IncomingMessage::attributes). The request is built from
 /// them when it is sent.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DeliveryFields {
@@ -21,7 +21,8 @@ pub struct DeliveryFields {
     /// The subject, or empty.
     #[prost(string, tag = "4")]
     pub subject: String,
-    /// Message attributes, an encoded [`Attributes`](crate::command::queue::Attributes).
+    /// Message attributes, an encoded
+    /// [`StoredAttributes`](crate::command::queue::StoredAttributes).
     #[prost(bytes = "bytes", tag = "5")]
     pub attributes: Bytes,
     /// The id of the subscription, 16 bytes.

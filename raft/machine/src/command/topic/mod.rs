@@ -1,8 +1,9 @@
 //! Commands and replies of an SNS topic: publishing, subscriptions and delivery progress.
 //!
 //! A topic stores each published message once, in a log. A worker on the leader's node delivers new
-//! messages to all subscribers in *rounds*, and records each round with [`Advance`]. A subscriber
-//! that misses a round is *behind*, and catches up alone. `crate::topic` applies these commands.
+//! messages to all subscribers in *rounds*, and records each round with [`FinishRound`]. A
+//! subscriber that misses a round is *behind*, and catches up alone. `crate::topic` applies these
+//! commands.
 
 use std::collections::BTreeMap;
 
@@ -86,7 +87,7 @@ pub enum TopicOp {
     Tier(super::tier::TierBlocks),
 }
 
-/// Copies the settings that a topic's machine needs from the catalog. Replies [`Done`].
+/// Copies the settings that a topic's machine needs from the catalog. Replies [`TopicDone`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct ConfigureTopic {
     /// The version of the catalog's record.
@@ -109,7 +110,7 @@ pub struct PublishMessages {
 }
 
 /// Publishes messages from another group, each once: one at or below that origin's highest number
-/// is a duplicate. Replies [`Done`].
+/// is a duplicate. Replies [`TopicDone`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AcceptPublished {
     /// The sending group.
@@ -144,7 +145,7 @@ pub struct PublishEntry {
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct MessageFields {
     /// Message attributes in the form that a queue's messages have them: an encoded
-    /// [`Attributes`](crate::command::queue::Attributes).
+    /// [`StoredAttributes`](crate::command::queue::StoredAttributes).
     #[prost(bytes = "bytes", tag = "1")]
     pub attributes: Bytes,
     /// The subject, or empty.
@@ -156,7 +157,7 @@ pub struct MessageFields {
 }
 
 /// Ends a round, in which messages up to a sequence went to all subscribers that were not behind.
-/// Does nothing if another round has ended since this one began. Replies [`Done`].
+/// Does nothing if another round has ended since this one began. Replies [`TopicDone`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct FinishRound {
     /// The number of rounds that had ended when this one began.
@@ -186,7 +187,7 @@ pub struct GrownQueue {
 }
 
 /// The progress of a subscriber that is behind the others. As an operation, it records that
-/// progress, unless the subscriber is no longer behind. Replies [`Done`].
+/// progress, unless the subscriber is no longer behind. Replies [`TopicDone`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct LaggingSubscriber {
     /// The subscription's number.

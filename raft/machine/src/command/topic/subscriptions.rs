@@ -148,7 +148,7 @@ pub struct SetSubscription {
 }
 
 /// Ends a subscription, which gets no message that is published afterwards. Replies
-/// [`Done`](super::Done), even if the subscription did not exist.
+/// [`TopicDone`](super::TopicDone), even if the subscription did not exist.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct EndSubscription {
     /// The subscription's id, 16 bytes.

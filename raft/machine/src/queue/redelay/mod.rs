@@ -1,8 +1,8 @@
 //! Applies a FIFO queue's new delay to messages that are already delayed, as SQS does.
 //!
 //! Up to 15 minutes of traffic may be delayed, which is too much for one batch. So each batch
-//! handles a portion, in deadline order, and the leader proposes ticks (`Expire`) until all are
-//! done. If a message's old delay ends before its portion comes, it gets the new delay at that
+//! handles a portion, in deadline order, and the leader proposes ticks (`ExpireMessages`) until all
+//! are done. If a message's old delay ends before its portion comes, it gets the new delay at that
 //! moment. So no message becomes visible early.
 
 use std::ops::Bound;

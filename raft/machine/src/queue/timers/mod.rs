@@ -1,7 +1,7 @@
 //! Ends delays and visibility timeouts, and tells the leader when to propose a tick for them.
 //!
 //! Timers end only when a batch is applied, so that all replicas agree. A *tick* is an
-//! [`Expire`](crate::command::queue::Expire) command, whose only purpose is to cause a batch. Each
+//! [`ExpireMessages`](crate::command::queue::ExpireMessages) command, whose only purpose is to cause a batch. Each
 //! batch ends a bounded number of timers, earliest first.
 //!
 //! A message whose deadline has passed but was not processed yet is *overdue*. Its receipt handle

@@ -1,5 +1,5 @@
-//! A queue whose state machine panics on one message ([`raft::planted::PlantedBug::PoisonPanics`]). Its
-//! replicas are quarantined, and calls to it must fail quickly. Only the `quarantine` test uses
+//! A queue whose state machine panics on one message ([`raft::planted::PlantedBug::PoisonPanics`]).
+//! Its replicas are quarantined, and calls to it must fail quickly. Only the `quarantine` test uses
 //! this workload.
 
 use std::time::Duration;

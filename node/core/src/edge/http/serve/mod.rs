@@ -55,9 +55,9 @@ pub struct ShutdownSignals {
     pub end: CancellationToken,
 }
 
-/// Accepts connections until [`ShutdownSignals::drain`], and serves open ones until [`ShutdownSignals::end`]. Each gets
-/// its own service from `service`. Requests carry the client's `IpAddr` as an extension, and over
-/// TLS also [`UrlScheme::Https`].
+/// Accepts connections until [`ShutdownSignals::drain`], and serves open ones until
+/// [`ShutdownSignals::end`]. Each gets its own service from `service`. Requests carry the client's
+/// `IpAddr` as an extension, and over TLS also [`UrlScheme::Https`].
 pub async fn serve<S, F, B>(port: &HttpPort, stop: ShutdownSignals, service: impl Fn() -> S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
@@ -91,8 +91,8 @@ where
     converse(accepted, stop, answer).await;
 }
 
-/// Serves one connection until it ends or must be closed. Requests carry its [`ConnectionMeter`] as an
-/// extension.
+/// Serves one connection until it ends or must be closed. Requests carry its [`ConnectionMeter`] as
+/// an extension.
 pub async fn converse<S, F, B>(accepted: AcceptedConnection, stop: ShutdownSignals, answer: S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,

@@ -34,7 +34,7 @@ pub(super) enum DeliveryTransport {
     Push(PushDelivery),
 }
 
-/// The inputs for building an `Outbound`.
+/// The inputs for building an `OutboundMessage`.
 pub(super) struct OutboundContents<'a> {
     pub(super) target: &'a DeliveryTarget,
     pub(super) fields: &'a DeliveryFields,

@@ -1,8 +1,8 @@
 //! Limits the size of each catalog record, and enforces each account's quotas.
 //!
-//! Every operation passes [`CatalogResources::admit`] before it changes anything. That predicts the record
-//! after the operation, so no single operation needs its own check. Only growth is rejected: a
-//! record above a limit can still shrink or be deleted.
+//! Every operation passes [`CatalogResources::admit`] before it changes anything. That predicts the
+//! record after the operation, so no single operation needs its own check. Only growth is rejected:
+//! a record above a limit can still shrink or be deleted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
