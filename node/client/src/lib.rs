@@ -14,8 +14,8 @@ pub mod terminal;
 mod time;
 
 pub use connection::{
-    ANSWER_BYTES_MAX, ApiConnection, ApiTarget, ServiceError, elements, exit_of, flatten, has_code,
-    is_not_found, report, sibling_arn, text, with_timeout,
+    ApiConnection, ApiTarget, ServiceError, elements, exit_of, flatten, has_code, is_not_found,
+    report, sibling_arn, text, with_timeout,
 };
 pub use signals::stop_on_signal;
 pub use time::parse_time;

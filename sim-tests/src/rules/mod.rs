@@ -10,7 +10,7 @@ mod one_vote;
 mod step;
 mod violation;
 
-pub use step::ReplicaStep;
+pub(crate) use step::ReplicaStep;
 pub(crate) use step::SafetyProperty;
 pub use violation::Violation;
 

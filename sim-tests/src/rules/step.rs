@@ -5,7 +5,7 @@ use raft::types::{GroupId, LogIndex, NodeId};
 
 /// A step of a replica, as the probe is told of it.
 #[derive(Clone, Debug)]
-pub enum ReplicaStep {
+pub(crate) enum ReplicaStep {
     /// See [`raft::probe::ReplicaProbe::voted`].
     Voted {
         /// The term of the vote.

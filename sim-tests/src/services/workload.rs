@@ -58,7 +58,7 @@ pub struct RunSetting {
 
 impl WorkloadContext {
     /// Whether new work may still be made.
-    pub fn is_loading(&self) -> bool {
+    pub(crate) fn is_loading(&self) -> bool {
         now() < self.setting.load_end
     }
 

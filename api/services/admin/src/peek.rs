@@ -106,7 +106,7 @@ enumerations! {
 }
 
 /// Message attributes by name.
-pub type PeekedAttributes = BTreeMap<String, Attribute>;
+pub(crate) type PeekedAttributes = BTreeMap<String, Attribute>;
 
 impl Peek {
     /// Whether the scan goes from the last arrival to the first.

@@ -72,7 +72,7 @@ impl CollectionMember {
 
 /// The rows that apply to one operation. Its own rows take precedence over its service's.
 #[derive(Clone, Copy, Debug)]
-pub struct CollectionMembers {
+pub(crate) struct CollectionMembers {
     /// Rows of the operation.
     pub operation: &'static [CollectionMember],
     /// Rows of the whole service.
@@ -81,7 +81,7 @@ pub struct CollectionMembers {
 
 impl CollectionMembers {
     /// The row of the member `name`.
-    pub fn get(&self, name: &str) -> Option<&'static CollectionMember> {
+    pub(crate) fn get(&self, name: &str) -> Option<&'static CollectionMember> {
         self.operation.iter().chain(self.service).find(|member| member.name == name)
     }
 

@@ -30,7 +30,7 @@ pub use event_reader::{EventMessage, EventReader};
 pub use event_stream::StreamEvent;
 pub use framing::Framing;
 pub use gzip::decompress;
-pub use members::{CollectionKind, CollectionMember, CollectionMembers};
+pub use members::{CollectionKind, CollectionMember};
 pub use operations::operations;
 pub use recognise::{body_bytes_max, framing_of, recognise};
 pub use route::{BindingLocation, BoundType, MemberBinding, RestRoute};

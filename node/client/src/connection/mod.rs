@@ -32,7 +32,7 @@ pub use error::{ServiceError, elements, exit_of, has_code, is_not_found, report}
 pub use target::ApiTarget;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
-pub const ANSWER_BYTES_MAX: usize = 32 << 20;
+const ANSWER_BYTES_MAX: usize = 32 << 20;
 const ATTEMPTS_MAX: u32 = 10;
 const RETRIES: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(4));
 /// No attempt starts later. Nodes remember a call's outcome for five minutes.

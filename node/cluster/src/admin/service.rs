@@ -27,7 +27,7 @@ const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// One node's admin service.
 #[derive(Clone)]
-pub struct AdminRpcService {
+pub(crate) struct AdminRpcService {
     /// The node's environment.
     pub env: Env,
     /// This node's event journal.

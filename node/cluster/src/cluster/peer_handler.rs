@@ -24,7 +24,7 @@ use crate::placement::stalls::StallTracker;
 use crate::placement::survey;
 
 /// Serves this node's peers.
-pub struct PeerHandler {
+pub(crate) struct PeerHandler {
     /// This node's record.
     pub this_node: NodeRecord,
     /// Its identity file.

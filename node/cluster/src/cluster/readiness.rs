@@ -88,7 +88,7 @@ impl Readiness {
     }
 
     /// Marks the node as leaving. It will not be ready again.
-    pub fn set_leaving(&self) {
+    pub(crate) fn set_leaving(&self) {
         self.0.leaving.store(true, Ordering::Release);
         self.0.changed.notify_waiters();
     }

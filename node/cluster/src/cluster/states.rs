@@ -31,7 +31,7 @@ type Answer = (NodeId, Instant, Result<pb::NodeStateReply, PeerCallError>);
 ///
 /// # Errors
 /// Never fails.
-pub async fn poll_states(
+pub(crate) async fn poll_states(
     clock: Arc<AgreedClock>,
     groups: Arc<Groups>,
     peers: Arc<Peers>,

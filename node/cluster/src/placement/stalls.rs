@@ -21,11 +21,11 @@ const RESTARTS_MAX: u32 = 5;
 
 /// The moves that this node carries out.
 #[derive(Default)]
-pub struct StallTracker(Mutex<BTreeMap<GroupId, Move>>);
+pub(crate) struct StallTracker(Mutex<BTreeMap<GroupId, Move>>);
 
 /// An observation of a group, compared with the previous one to detect progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MoveObservation {
+pub(crate) struct MoveObservation {
     /// The version of the target placement.
     pub version: u64,
     /// Voters and learners.
@@ -38,7 +38,7 @@ pub struct MoveObservation {
 
 impl MoveObservation {
     /// Observes a group that this node leads.
-    pub fn of(group: &Group, version: u64) -> MoveObservation {
+    pub(crate) fn of(group: &Group, version: u64) -> MoveObservation {
         let members = group.members();
         let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
         let learners = members.1.iter();
@@ -77,7 +77,7 @@ struct Move {
 
 /// The progress report for a move.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StallReport {
+pub(crate) struct StallReport {
     /// Time since its last progress.
     pub stalled_for: Duration,
     /// The reason why it is waiting.
@@ -86,7 +86,7 @@ pub struct StallReport {
 
 impl StallTracker {
     /// Records an observation of a move. Returns whether its next step is due.
-    pub fn observe(&self, group: GroupId, seen: MoveObservation, now: Instant) -> bool {
+    pub(crate) fn observe(&self, group: GroupId, seen: MoveObservation, now: Instant) -> bool {
         let mut moves = self.0.lock();
         let known = moves.entry(group).or_insert_with(|| Move {
             seen: seen.clone(),
@@ -114,14 +114,14 @@ impl StallTracker {
     }
 
     /// Records that a step is waiting and will be retried soon.
-    pub fn waits(&self, group: GroupId, reason: String) {
+    pub(crate) fn waits(&self, group: GroupId, reason: String) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason = reason;
         }
     }
 
     /// Records a failed step. The pause before the retry doubles with each consecutive failure.
-    pub fn failed(&self, group: GroupId, reason: String, now: Instant) {
+    pub(crate) fn failed(&self, group: GroupId, reason: String, now: Instant) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason = reason;
             known.due = now + PAUSES.pause(known.failures);
@@ -130,7 +130,7 @@ impl StallTracker {
     }
 
     /// Records a completed step.
-    pub fn done(&self, group: GroupId) {
+    pub(crate) fn done(&self, group: GroupId) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason.clear();
             known.failures = 0;
@@ -138,12 +138,12 @@ impl StallTracker {
     }
 
     /// Forgets all other moves.
-    pub fn retain(&self, groups: &BTreeSet<GroupId>) {
+    pub(crate) fn retain(&self, groups: &BTreeSet<GroupId>) {
         self.0.lock().retain(|group, _| groups.contains(group));
     }
 
     /// Returns a move's progress, if this node is carrying it out.
-    pub fn of(&self, group: GroupId, now: Instant) -> Option<StallReport> {
+    pub(crate) fn of(&self, group: GroupId, now: Instant) -> Option<StallReport> {
         let moves = self.0.lock();
         let known = moves.get(&group)?;
         Some(StallReport {

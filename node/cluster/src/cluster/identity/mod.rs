@@ -261,7 +261,7 @@ impl NodeIdentity {
     ///
     /// # Errors
     /// If the write fails. No cluster is created then.
-    pub fn create_cluster(
+    pub(crate) fn create_cluster(
         &mut self,
         cluster: &str,
         bootstrap_members: Vec<BootstrapMember>,

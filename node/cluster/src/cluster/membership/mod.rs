@@ -26,7 +26,11 @@ const MIN_KEPT: usize = 3;
 
 /// Updates the membership whenever this node leads the catalog, until `stop`. A node that is silent
 /// for `replace_after` loses its vote if another node can replace it.
-pub async fn maintain(catalog: Arc<CatalogView>, replace_after: Duration, stop: CancellationToken) {
+pub(crate) async fn maintain(
+    catalog: Arc<CatalogView>,
+    replace_after: Duration,
+    stop: CancellationToken,
+) {
     let mut interval = catalog.group().cadence().every(INTERVAL);
     let mut liveness = LastResponses::default();
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
