@@ -88,7 +88,7 @@ impl RecoverFlags {
     }
 }
 
-/// The groups that `what` selects.
+/// The groups that `selector` selects.
 pub(super) fn select_groups<'a>(
     selector: &str,
     groups: &'a [pb::Group],
@@ -115,7 +115,7 @@ pub(super) fn select_groups<'a>(
     Ok(select_groups)
 }
 
-/// Whether `what` is the short or the full name.
+/// Whether `selector` is the short or the full name.
 fn has_name(full: &str, selector: &str) -> bool {
     full == selector || full.rsplit('/').next() == Some(selector)
 }
