@@ -50,7 +50,7 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
     } else if content_type == b"text/xml" {
         let body = std::str::from_utf8(body).expect("XML is UTF-8");
         if body != NAMELESS {
-            xml::check(body).unwrap_or_else(|error| panic!("{what} in {body:?}"));
+            xml::check(body).unwrap_or_else(|error| panic!("{error} in {body:?}"));
         }
     } else if !content_type.ends_with(b"cbor-1.1") {
         let body: Result<serde_json::Value, _> = serde_json::from_slice(body);
