@@ -15,7 +15,7 @@ use fuzz::rows::BatchGenerator;
 use libfuzzer_sys::fuzz_target;
 use raft::machine::MachineReply;
 use raft::machine::{Delta, Machine, MachineKind, StateRow};
-use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
+use raft::store::{BlobOptions, BlobStore, CheckpointStore, MemoryStore};
 use raft::types::GroupId;
 
 const GROUP: GroupId = GroupId(7);
@@ -41,7 +41,7 @@ fuzz_target!(|data: &[u8]| {
     }
     let store = open(&rows, &MemoryDisk::with(files));
     let loaded = match store.load(GROUP) {
-        Err(raft::store::StoreError::Incomplete(_)) => None,
+        Err(raft::store::CheckpointError::Incomplete(_)) => None,
         loaded => loaded.expect("the store works"),
     };
     let Some(loaded) = loaded else {
@@ -58,7 +58,7 @@ fuzz_target!(|data: &[u8]| {
 });
 
 fn open(rows: &Arc<MemoryStore>, disk: &MemoryDisk) -> BlobStore {
-    let rows: Arc<dyn Store> = rows.clone();
+    let rows: Arc<dyn CheckpointStore> = rows.clone();
     BlobStore::open(rows, Arc::new(disk.clone()), Path::new(DIRECTORY), OPTIONS)
         .expect("the directory can be read")
 }
