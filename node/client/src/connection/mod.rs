@@ -33,7 +33,7 @@ pub use error::{ServiceError, elements, exit_of, has_code, is_not_found, report}
 pub use target::ApiTarget;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
-pub const ANSWER_BYTES_MAX: usize = 32 << 20;
+const ANSWER_BYTES_MAX: usize = 32 << 20;
 const ATTEMPTS_MAX: u32 = 10;
 const RETRIES: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(4));
 /// No attempt starts later. Nodes remember a call's outcome for five minutes.
@@ -52,7 +52,7 @@ impl ApiConnection {
     /// The `Account`, `Arn` and `UserId` of the credentials. This needs no permission.
     ///
     /// # Errors
-    /// As for [`Connection::notify`].
+    /// As for [`ApiConnection::notify`].
     pub async fn identity(&mut self) -> anyhow::Result<Value> {
         self.query("sts", "2011-06-15", "GetCallerIdentity", &[]).await
     }
@@ -95,7 +95,7 @@ impl ApiConnection {
     /// Calls an SNS operation with form-style member names, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the response is not JSON.
+    /// As for [`ApiConnection::call`], or if the response is not JSON.
     pub async fn notify(
         &mut self,
         operation: &str,
@@ -107,7 +107,7 @@ impl ApiConnection {
     /// Calls an IAM operation with form-style member names, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::notify`].
+    /// As for [`ApiConnection::notify`].
     pub async fn iam(
         &mut self,
         operation: &str,
@@ -119,7 +119,7 @@ impl ApiConnection {
     /// Calls an operation of the query protocol, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::notify`].
+    /// As for [`ApiConnection::notify`].
     pub async fn query(
         &mut self,
         service: &str,
@@ -172,7 +172,7 @@ impl ApiConnection {
     /// Calls a Kinesis operation and returns its output, if it has any.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the response is not JSON.
+    /// As for [`ApiConnection::call`], or if the response is not JSON.
     pub async fn stream(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.stream_bytes(operation, input.to_string().into()).await?;
         output(&body)
@@ -181,7 +181,7 @@ impl ApiConnection {
     /// Calls a Kinesis operation. `input` and the response are encoded JSON.
     ///
     /// # Errors
-    /// As for [`Connection::call`].
+    /// As for [`ApiConnection::call`].
     pub async fn stream_bytes(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
         self.send("kinesis", of_stream(operation), input).await
     }
@@ -189,7 +189,7 @@ impl ApiConnection {
     /// Calls a Kinesis operation that responds with an event stream, and returns the body.
     ///
     /// # Errors
-    /// As for [`Connection::call`].
+    /// As for [`ApiConnection::call`].
     pub async fn events(&mut self, operation: &str, input: &Value) -> anyhow::Result<Incoming> {
         let request = of_stream(operation).body(input.to_string().into())?;
         let answer = self.sign_and_send("kinesis", request).await?;
@@ -215,7 +215,7 @@ impl ApiConnection {
     /// Signs a request for `service`, sends it, and returns the response's body.
     ///
     /// # Errors
-    /// As for [`Connection::call`].
+    /// As for [`ApiConnection::call`].
     pub async fn send(
         &mut self,
         service: &str,
@@ -289,7 +289,7 @@ impl ApiConnection {
     /// Calls an SQS operation with JSON values, and returns its output, if it has any.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the response is not JSON.
+    /// As for [`ApiConnection::call`], or if the response is not JSON.
     pub async fn call_sqs(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.call(operation, input.to_string().into()).await?;
         output(&body)
