@@ -52,9 +52,9 @@ class Api:
         self.host, self.port, self.connection = host, port, None
         self.retries = 0
 
-    def call(self, operation, patience, **parameters):
+    def call(self, operation, timeout, **parameters):
         """The answer, or None if there was no success in time."""
-        invocation, attempt, end = str(uuid.uuid4()), 0, time.monotonic() + patience
+        invocation, attempt, end = str(uuid.uuid4()), 0, time.monotonic() + timeout
         while True:
             attempt += 1
             try:
@@ -206,8 +206,8 @@ def main():
     for thread in senders:
         thread.join()
     # What a lost answer handed out comes again when it is visible again, and would count as a message, not as a loss.
-    patience = time.monotonic() + VISIBILITY_SECONDS + 30
-    while any(queue.missing() for queue in queues) and time.monotonic() < patience:
+    timeout = time.monotonic() + VISIBILITY_SECONDS + 30
+    while any(queue.missing() for queue in queues) and time.monotonic() < timeout:
         say("draining", missing=sum(len(queue.missing()) for queue in queues))
         time.sleep(1)
     # One more round, for messages that come twice.

@@ -14,7 +14,7 @@ HOST, PORT, COMMAND = sys.argv[1:]
 GROUP = {"AutoScalingGroupName": "fleet"}
 # Two workers need longer than a minute for these, so a second step follows.
 JOBS, JOB_SECONDS = 240, 1
-PATIENCE_SECONDS = 60
+TIMEOUT_SECONDS = 60
 sqs = Api(HOST, int(PORT))
 
 
@@ -23,17 +23,17 @@ def query(service, action, members):
     body = urllib.parse.urlencode({"Action": action, "Version": version, **members})
     headers = {"host": f"{HOST}:{PORT}", "content-type": "application/x-www-form-urlencoded", "accept": "application/json"}
     request = urllib.request.Request(f"http://{HOST}:{PORT}/", body.encode(), signed(headers, body, service))
-    with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as reply:
+    with urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS) as reply:
         return json.load(reply)[f"{action}Response"].get(f"{action}Result")
 
 
 def call(operation, queue, **members):
-    return sqs.call(operation, PATIENCE_SECONDS, QueueUrl=f"http://{HOST}:{PORT}/000000000000/{queue}", **members)
+    return sqs.call(operation, TIMEOUT_SECONDS, QueueUrl=f"http://{HOST}:{PORT}/000000000000/{queue}", **members)
 
 
 def create():
     for queue in ("jobs", "done"):
-        sqs.call("CreateQueue", PATIENCE_SECONDS, QueueName=queue)
+        sqs.call("CreateQueue", TIMEOUT_SECONDS, QueueName=queue)
     where = {"LaunchTemplate.LaunchTemplateName": "workers", "AvailabilityZones.member.1": "us-east-1a"}
     query("autoscaling", "CreateAutoScalingGroup", GROUP | where | {"MinSize": 0, "MaxSize": 10, "DefaultCooldown": 0})
     for name, comparison, kind, adjustment in [

@@ -23,7 +23,7 @@ from client import signed
 
 FUNCTIONS, QUEUE_ARN = "/2015-03-31/functions", "arn:aws:sqs:us-east-1:000000000000:function-"
 CUSTOMERS, JOBS, JOB_SECONDS = 20, 6, 60
-PATIENCE_SECONDS = 240
+TIMEOUT_SECONDS = 240
 URL = f"http://{sys.argv[1]}" if sys.argv[1:] else os.environ["AWS_ENDPOINT_URL"]
 TRUST = ssl.create_default_context(cafile=os.environ.get("AWS_CA_BUNDLE"))
 
@@ -37,7 +37,7 @@ def post(service, path, body, headers):
         numbered = headers | {"amz-sdk-request": f"attempt={attempt}"}
         request = urllib.request.Request(URL + path, body.encode(), signed(numbered, body, service, path))
         try:
-            with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS if service == "lambda" else 15, context=TRUST) as reply:
+            with urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS if service == "lambda" else 15, context=TRUST) as reply:
                 return reply.read()
         except urllib.error.HTTPError as error:
             failure = error.read().decode()
@@ -64,7 +64,7 @@ def length(queue):
 
 
 def until(what, condition):
-    end = time.monotonic() + PATIENCE_SECONDS
+    end = time.monotonic() + TIMEOUT_SECONDS
     while not condition():
         assert time.monotonic() < end, f"timed out waiting for {what}"
         time.sleep(1)

@@ -235,13 +235,13 @@ podDisruptionBudget:
   maxUnavailable: 1
 
 terminationGracePeriodSeconds: 900
-stopPatienceSeconds: 60
+stopTimeoutSeconds: 60
 lingerSeconds: 5
 minReadySeconds: 10
 # An upgrade replaces only pods whose number is at least this.
 updatePartition: 0
 startupSeconds: 3600
-livenessPatienceSeconds: 600
+livenessTimeoutSeconds: 600
 
 antiAffinity: preferred
 topologySpread:

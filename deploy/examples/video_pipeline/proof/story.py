@@ -11,7 +11,7 @@ from harness.dev import Dev
 from harness.trouble import until
 from harness.verdict import Verdict
 
-VIDEOS, PATIENCE_SECONDS = 40, 180
+VIDEOS, TIMEOUT_SECONDS = 40, 180
 
 
 def play(stage):
@@ -40,7 +40,7 @@ def play(stage):
         expected = video.png(videos[key].expected()[1], clips.WIDTH // 2, clips.HEIGHT // 2)
         return s3.get_object(Bucket=pipeline.RESULTS, Key=f"{key}.png")["Body"].read() == expected
 
-    until("all videos are processed", is_done, PATIENCE_SECONDS, pause=1)
+    until("all videos are processed", is_done, TIMEOUT_SECONDS, pause=1)
     letters = [json.loads(body)["Records"][0]["s3"]["object"]["key"] for body in queues.take_all(sqs, dead)]
     said = logs.filter_log_events(logGroupName=f"/aws/lambda/{pipeline.FUNCTION}", filterPattern="YUV4MPEG2")["events"]
     verdict = Verdict()

@@ -14,7 +14,7 @@ from harness.verdict import Verdict
 
 WORKER = pathlib.Path(fleet.__file__).with_name("worker.py")
 BACKLOG = 60
-PATIENCE_SECONDS = 240
+TIMEOUT_SECONDS = 240
 # An alarm repeats its step each minute. A doubled step would come with one of the next evaluations.
 REPEAT_SECONDS_MIN = 45
 
@@ -43,7 +43,7 @@ class Run:
                 self.sent += 1
             return len(self.told("started", "instance")) >= workers
 
-        until(f"{workers} workers have started", have_started, PATIENCE_SECONDS)
+        until(f"{workers} workers have started", have_started, TIMEOUT_SECONDS)
 
     def is_at_zero(self):
         [group] = self.scaling.describe_auto_scaling_groups()["AutoScalingGroups"]
@@ -59,7 +59,7 @@ def play(stage):
     run.cluster.kill(leader)
     print(f"node {leader.number}, which evaluates the alarms, is killed", flush=True)
     run.send_until(2 * fleet.STEP)
-    until("the group is back at zero", run.is_at_zero, PATIENCE_SECONDS, pause=1)
+    until("the group is back at zero", run.is_at_zero, TIMEOUT_SECONDS, pause=1)
     return judge(run)
 
 

@@ -106,7 +106,7 @@ spec:
               port: admin
             periodSeconds: 30
             timeoutSeconds: 30
-            failureThreshold: {{ max 2 (div .Values.livenessPatienceSeconds 30) }}
+            failureThreshold: {{ max 2 (div .Values.livenessTimeoutSeconds 30) }}
           lifecycle:
             {{- with .Values.postStart }}
             postStart:

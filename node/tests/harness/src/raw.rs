@@ -4,7 +4,7 @@ use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-/// Longer than a node's patience.
+/// Longer than a node's timeout.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A whole HTTP/1.1 response.

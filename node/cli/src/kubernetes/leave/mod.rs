@@ -38,7 +38,7 @@ pub struct LeaveFlags {
     #[arg(long, env = "MILLRACE_DRAIN_ON_SCALE_DOWN")]
     pub drain_on_scale_down: bool,
     /// Seconds that a restarting node waits for every group to have a majority without it.
-    #[arg(long, env = "MILLRACE_STOP_PATIENCE_SECONDS", default_value_t = 60)]
+    #[arg(long, env = "MILLRACE_STOP_TIMEOUT_SECONDS", default_value_t = 60)]
     pub timeout_seconds: u64,
     /// Seconds to keep serving afterwards, while services and ingresses stop routing clients to the
     /// pod.

@@ -179,8 +179,8 @@ impl StageWorker {
         let mut job = FlushJob { engine, group, stream, stage: self.stage, cursor };
         let earlier = self.retries.lock().remove(&turn.group);
         let mut attempts = earlier.map(|(_, attempts)| attempts).unwrap_or_default();
-        let patience = FAILING_MIN.min(self.engine.config.retention);
-        let may_expire = attempts.failing_since.is_some_and(|since| since.elapsed() >= patience);
+        let failing_min = FAILING_MIN.min(self.engine.config.retention);
+        let may_expire = attempts.failing_since.is_some_and(|since| since.elapsed() >= failing_min);
         let attempt = async {
             match self.work {
                 Work::Process | Work::Invoke => job.process().await,

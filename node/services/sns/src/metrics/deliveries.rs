@@ -69,7 +69,7 @@ impl EndpointMetrics {
         for (outcome, counter) in [
             ("delivered", &self.delivered),
             ("failed", &self.failed),
-            ("refused", &self.rejected),
+            ("rejected", &self.rejected),
             ("not_sent", &self.skipped),
         ] {
             page.counter(&ENDPOINT_REQUESTS, [outcome.into()], read(counter));

@@ -16,7 +16,7 @@ import sys
 import tempfile
 import urllib.request
 
-from analytics.flink_support import PATIENCE_SECONDS, dev, records, until
+from analytics.flink_support import TIMEOUT_SECONDS, dev, records, until
 from support.cluster import equal
 from support.identities import REGION
 
@@ -33,7 +33,7 @@ port, windows = int(sys.argv[1]), []
 def millrace(line, code=0):
     keys = {"AWS_ACCESS_KEY_ID": admin.key, "AWS_SECRET_ACCESS_KEY": admin.secret}
     words = [os.environ["MILLRACE_BINARY"], *line.split(), "--endpoint", admin.endpoints[0], "--region", REGION]
-    ended = subprocess.run(words, env=keys, cwd=directory, capture_output=True, text=True, timeout=PATIENCE_SECONDS)
+    ended = subprocess.run(words, env=keys, cwd=directory, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)
     assert code is None or ended.returncode == code, ended
     return ended.stdout
 

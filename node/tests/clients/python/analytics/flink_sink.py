@@ -15,7 +15,7 @@ import tempfile
 import threading
 
 from analytics import kinesis_proxy
-from analytics.flink_support import PATIENCE_SECONDS, records, until
+from analytics.flink_support import TIMEOUT_SECONDS, records, until
 from support.identities import REGION, root, unique
 
 ADMIN = root(sys.argv[1:])
@@ -111,7 +111,7 @@ def restores():
         # Flink takes it at once, whatever the interval is.
         until("the first checkpoint", lambda: any(directory.glob("*/chk-*/_metadata")))
         feed(part, 2**20)
-        assert Proxy.has_large_record.wait(PATIENCE_SECONDS)
+        assert Proxy.has_large_record.wait(TIMEOUT_SECONDS)
 
     buffer(0, {})
     expect(out, [])
@@ -175,7 +175,7 @@ def snapshot_after_failed_checkpoints():
 
     await_failures()
     KINESIS.put_record(StreamName=source, PartitionKey="k", Data='{"n": 1}')
-    assert Proxy.has_large_record.wait(PATIENCE_SECONDS)
+    assert Proxy.has_large_record.wait(TIMEOUT_SECONDS)
     await_failures()
     snapshot = stop(verb="snapshot")
     command("cancel")

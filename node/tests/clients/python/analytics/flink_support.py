@@ -20,11 +20,11 @@ import boto3
 from support import wait
 from support.identities import REGION, Caller, allow, policy, unique
 
-PATIENCE_SECONDS = 600
+TIMEOUT_SECONDS = 600
 FAST_START = "-Denv.java.opts.all=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
 
 
-until = functools.partial(wait.until, seconds=PATIENCE_SECONDS, pause=0.5)
+until = functools.partial(wait.until, seconds=TIMEOUT_SECONDS, pause=0.5)
 
 
 def succeeded(operation):

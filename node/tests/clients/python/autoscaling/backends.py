@@ -23,7 +23,7 @@ from support import wait
 from support.cluster import check, equal, main, rejected
 from support.identities import Caller, allow, policy, root
 
-PATIENCE_SECONDS = 180
+TIMEOUT_SECONDS = 180
 # A worker writes its process id to a file that is named for its instance.
 ANNOUNCE = 'echo $$ >> "$MILLRACE_INSTANCE_ID"'
 POLITE = f"trap 'touch \"$MILLRACE_INSTANCE_ID.term\"; exit' TERM; {ANNOUNCE}; while :; do sleep 900 & wait; done"
@@ -31,7 +31,7 @@ STUBBORN = f"trap '' TERM; {ANNOUNCE}; exec sleep 900"
 HOOKS = {}
 
 
-until = functools.partial(wait.until, seconds=PATIENCE_SECONDS, pause=0.5)
+until = functools.partial(wait.until, seconds=TIMEOUT_SECONDS, pause=0.5)
 
 
 class Group:
@@ -156,7 +156,7 @@ def supervisors_share_a_group(cluster):
         with group.supervisor(POLITE):
             assert first in group.settles(3) and group.runs(first)
             small.terminate()
-            equal(small.wait(PATIENCE_SECONDS), 0, "exit code")
+            equal(small.wait(TIMEOUT_SECONDS), 0, "exit code")
             *others, newest = group.settles(3, without=[first])
             assert all(map(group.runs, others))
             group.api.set_instance_protection(**group.key, InstanceIds=[newest], ProtectedFromScaleIn=True)
@@ -198,7 +198,7 @@ def a_crashed_worker(cluster):
     """is restarted as the same instance, also while heartbeats fail"""
     group = Group(cluster, "crashing", 1)
     with group.supervisor(POLITE, secret="wrong") as denied:
-        equal(denied.wait(PATIENCE_SECONDS), 6, "the exit code for a denial")
+        equal(denied.wait(TIMEOUT_SECONDS), 6, "the exit code for a denial")
     iam = group.caller.client("iam")
     iam.create_user(UserName="machine")
     permission = {"UserName": "machine", "PolicyName": "heartbeat"}

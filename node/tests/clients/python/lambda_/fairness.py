@@ -14,7 +14,7 @@ import sys
 import threading
 import time
 
-from lambda_.functions import PATIENCE_SECONDS, Function, Runner, role
+from lambda_.functions import TIMEOUT_SECONDS, Function, Runner, role
 from support import cluster as checks
 from support.cluster import check, equal, rejected
 from support.identities import REGION, root, unique
@@ -211,7 +211,7 @@ def memory_limits_busy_and_idle_processes(_):
         second.start(), second.start()
         second.runs(2)
         for connection in idle:
-            connection.settimeout(PATIENCE_SECONDS)
+            connection.settimeout(TIMEOUT_SECONDS)
             equal(connection.recv(1), b"", "the end of an idle process")
 
 

@@ -20,7 +20,7 @@ from botocore.exceptions import ClientError
 
 from support.identities import REGION, allow, policy, unique
 
-PATIENCE_SECONDS = 120
+TIMEOUT_SECONDS = 120
 # A handler that evaluates its event as a Python expression.
 EVALUATE = "import os, subprocess, time\ndef handler(event, context): return eval(event)"
 

@@ -22,7 +22,7 @@ from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
-from lambda_.functions import PATIENCE_SECONDS, Function
+from lambda_.functions import TIMEOUT_SECONDS, Function
 from support import identities
 from support import replies
 from support.cluster import code, equal, rejected
@@ -104,7 +104,7 @@ def start(function, node=0, **arguments):
 
 
 def error(future):
-    return code(future.exception(PATIENCE_SECONDS))
+    return code(future.exception(TIMEOUT_SECONDS))
 
 
 def every_node_forwards_a_large_event_and_result():

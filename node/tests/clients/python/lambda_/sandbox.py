@@ -12,7 +12,7 @@ import sys
 import tempfile
 
 from lambda_.confined import confine
-from lambda_.functions import EVALUATE, PATIENCE_SECONDS, Function, Runner, archive
+from lambda_.functions import EVALUATE, TIMEOUT_SECONDS, Function, Runner, archive
 from support import cluster as checks
 from support.cluster import check, equal, rejected
 from support.identities import Caller, root, unique
@@ -76,7 +76,7 @@ def runner(admin, *flags, **variables):
     with Runner(admin, *flags, **{"MILLRACE_SANDBOX": "required", **variables}) as started:
         yield started
         started.process.terminate()
-        equal(started.process.wait(PATIENCE_SECONDS), 0)
+        equal(started.process.wait(TIMEOUT_SECONDS), 0)
 
 
 @contextlib.contextmanager
@@ -84,7 +84,7 @@ def held(function, customers):
     """Yields their Runtime APIs while all invocations run. Each must then read its own customer."""
     with concurrent.futures.ThreadPoolExecutor(len(customers)) as threads, contextlib.ExitStack() as stack:
         server = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
-        server.settimeout(PATIENCE_SECONDS)
+        server.settimeout(TIMEOUT_SECONDS)
         port = server.getsockname()[1]
         calls = [threads.submit(function.call, {"customer": name, "port": port}) for name in customers]
         yield [stack.enter_context(server.accept()[0]).recv(100).decode().strip() for _ in customers]
@@ -232,7 +232,7 @@ def a_runner_says_that_it_has_no_sandbox(cluster):
             bwrap.write_text("#!/bin/sh\necho bwrap: no namespaces here >&2; exit 1")
             broken = once(admin, EVALUATE)
             assert "sandbox" in rejected("ServiceException", broken.invoke, status=500)
-        refusal = subprocess.run(sandboxed.command, env=sandboxed.variables | {"TMPDIR": directory}, capture_output=True, text=True, timeout=PATIENCE_SECONDS)
+        refusal = subprocess.run(sandboxed.command, env=sandboxed.variables | {"TMPDIR": directory}, capture_output=True, text=True, timeout=TIMEOUT_SECONDS)
         assert refusal.returncode == 1 and "no namespaces here" in refusal.stderr, refusal
         variables = {name: value for name, value in sandboxed.variables.items() if name not in ("TMPDIR", "MILLRACE_SANDBOX")}
         with subprocess.Popen(sandboxed.command, env=variables, stderr=subprocess.PIPE, text=True) as plain:
@@ -241,7 +241,7 @@ def a_runner_says_that_it_has_no_sandbox(cluster):
                 until("the warning", lambda: "no namespaces here" in listing(admin))
                 survives_an_empty_tmp(admin)
                 plain.terminate()
-                log = plain.communicate(timeout=PATIENCE_SECONDS)[1]
+                log = plain.communicate(timeout=TIMEOUT_SECONDS)[1]
                 equal(plain.returncode, 0, log)
             finally:
                 plain.kill()
@@ -264,7 +264,7 @@ def dev(sandbox, *flags):
             assert any("is ready" in line for line in process.stdout)
             yield admin
             process.terminate()
-            equal(process.wait(PATIENCE_SECONDS), 0)
+            equal(process.wait(TIMEOUT_SECONDS), 0)
         finally:
             process.kill()
 

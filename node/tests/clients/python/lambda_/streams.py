@@ -14,7 +14,7 @@ import threading
 import traceback
 from concurrent.futures import ThreadPoolExecutor
 
-from lambda_.functions import PATIENCE_SECONDS, Function, Runner, role
+from lambda_.functions import TIMEOUT_SECONDS, Function, Runner, role
 from support.identities import REGION, allow, deny, policy, root, unique
 from support.wait import until
 
@@ -65,7 +65,7 @@ class Server(http.server.ThreadingHTTPServer):
 
 def relay(**settings):
     variables = {"PORT": str(server.server_port)}
-    return Function(admin, RELAY, Environment={"Variables": variables}, Timeout=PATIENCE_SECONDS, **settings)
+    return Function(admin, RELAY, Environment={"Variables": variables}, Timeout=TIMEOUT_SECONDS, **settings)
 
 
 def values(event):
@@ -237,7 +237,7 @@ def a_retry_starts_at_the_lowest_failed_record():
 def powertools_reports_a_failed_record():
     stream, failures = Stream(), Failures()
     numbers = stream.put("good", "bad", "good")
-    name = Function(admin, POWERTOOLS, Timeout=PATIENCE_SECONDS).name
+    name = Function(admin, POWERTOOLS, Timeout=TIMEOUT_SECONDS).name
     stream.map(FunctionName=name, MaximumRetryAttempts=1, DestinationConfig=failures.config, **REPORTS)
     failure = failures.first()
     equal(extent(failure), [numbers[1], numbers[2], 2])
@@ -309,7 +309,7 @@ def a_throttle_uses_up_no_retry_and_the_iterator_age_is_published():
 def keys_keep_their_order_in_parallel_and_through_resharding():
     together = threading.Barrier(3)
     # The first three invocations end only if they run at the same time.
-    stream = Stream(lambda event: values(event)[0] < 3 and together.wait(PATIENCE_SECONDS))
+    stream = Stream(lambda event: values(event)[0] < 3 and together.wait(TIMEOUT_SECONDS))
     for step, shards in enumerate([2, 3, 2, None]):
         stream.put(*range(step * 30, step * 30 + 30), key=lambda value: str(value % 10))
         if shards:

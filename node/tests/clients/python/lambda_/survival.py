@@ -14,7 +14,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
-from lambda_.functions import PATIENCE_SECONDS, Runner
+from lambda_.functions import TIMEOUT_SECONDS, Runner
 from lambda_.jobs import Jobs
 from support.cluster import equal, rejected
 from support.identities import root
@@ -65,13 +65,13 @@ with tempfile.TemporaryDirectory() as directory, ThreadPoolExecutor() as threads
 
     jobs.release(*RUNNING, *WAITING)
     jobs.sqs.send_message(QueueUrl=window, MessageBody="window-2")
-    equal(call.result(PATIENCE_SECONDS), ["call"])
+    equal(call.result(TIMEOUT_SECONDS), ["call"])
     record = json.loads(jobs.next(succeeded))
     equal((record["requestPayload"], record["responsePayload"]), ({"name": "event"}, ["event"]))
     equal(record["requestContext"]["approximateInvokeCount"], 1)
     until("the jobs to end", lambda: set(jobs.noted("end")) == {*RUNNING, *WAITING})
     until("empty queues", lambda: jobs.size(standard) + jobs.size(fifo) == 0)
-    equal([runner.process.wait(PATIENCE_SECONDS) for runner in old], [0, 0])
+    equal([runner.process.wait(TIMEOUT_SECONDS) for runner in old], [0, 0])
     for what in ("start", "end"):
         equal(sorted(jobs.noted(what)), sorted(RUNNING + WAITING), what)
     equal([jobs.size(queue) for queue in (standard_dead, fifo_dead, window_dead, stream_failed, succeeded)], [0, 0, 0, 0, 1])

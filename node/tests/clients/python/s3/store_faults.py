@@ -36,7 +36,7 @@ from video.helpers import PutMedia, Video, persisted
 
 BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
 STORE, KEY_ID, SECRET = (os.environ[f"STORE_{name}"] for name in ("URL", "KEY_ID", "SECRET"))
-PATIENCE, MIB = int(os.environ.get("PATIENCE_SECONDS", 240)), 1 << 20
+TIMEOUT, MIB = int(os.environ.get("TIMEOUT_SECONDS", 240)), 1 << 20
 URLS, PEERS, ADMINS = ([f"127.0.0.1:{PORT + 3 * n + offset}" for n in range(3)] for offset in range(3))
 URLS = [f"http://{address}" for address in URLS]
 VICTIM = 2
@@ -48,7 +48,7 @@ s3, sqs = (client(URLS[0], service=service, retries={"mode": "legacy", "max_atte
 nodes, pool = {}, ThreadPoolExecutor(64)
 
 
-until = functools.partial(wait.until, seconds=PATIENCE, pause=0.2)
+until = functools.partial(wait.until, seconds=TIMEOUT, pause=0.2)
 
 
 class Proxy(http.server.BaseHTTPRequestHandler):
@@ -69,7 +69,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         if body == b"late":
             self.held.add(path)
             self.is_released.wait()
-        with contextlib.closing(http.client.HTTPConnection(urllib.parse.urlsplit(STORE).netloc, timeout=PATIENCE)) as onward:
+        with contextlib.closing(http.client.HTTPConnection(urllib.parse.urlsplit(STORE).netloc, timeout=TIMEOUT)) as onward:
             onward.request(self.command, self.path, body, dict(self.headers))
             reply = onward.getresponse()
             data = reply.read()
@@ -116,7 +116,7 @@ def await_ready():
 
 def cluster(n, *words):
     command = [BINARY, "cluster", "--server", PEERS[n], *words]
-    return subprocess.run(command, env={}, text=True, capture_output=True, timeout=PATIENCE + 120)
+    return subprocess.run(command, env={}, text=True, capture_output=True, timeout=TIMEOUT + 120)
 
 
 def queues_by_node():
@@ -243,7 +243,7 @@ def only_the_dead_nodes_upload_is_aborted():
         fields = owners[n].generate_presigned_post(bucket, key)["fields"] | {"file": "x" * 9 * MIB}
         body = "".join(f'--end\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{value}\r\n' for name, value in fields.items())
         head = f"POST /{bucket} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: multipart/form-data; boundary=end\r\n"
-        wire = socket.create_connection(("127.0.0.1", PORT + 3 * n), PATIENCE)
+        wire = socket.create_connection(("127.0.0.1", PORT + 3 * n), TIMEOUT)
         wire.sendall(f"{head}Transfer-Encoding: chunked\r\n\r\n{len(body) - 2:x}\r\n{body}".encode())
         until("the first part", lambda: ("PUT", f"/{bucket}/{key}") in Proxy.seen)
         return wire

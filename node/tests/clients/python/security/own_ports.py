@@ -14,7 +14,7 @@ import urllib.parse
 from support.cluster import check, client, equal, main, none
 from support.identities import allow, policy
 
-PATIENCE_SECONDS = 60
+TIMEOUT_SECONDS = 60
 PEER_PORT, ADMIN_PORT = 1, 2
 
 
@@ -34,7 +34,7 @@ def forwarded(endpoint, port_offset=0):
 
     with socket.create_server(("127.0.0.1", 0)) as listener:
         threading.Thread(target=forward, daemon=True).start()
-        yield f"http://127.0.0.1:{listener.getsockname()[1]}", lambda: answers.get(timeout=PATIENCE_SECONDS)
+        yield f"http://127.0.0.1:{listener.getsockname()[1]}", lambda: answers.get(timeout=TIMEOUT_SECONDS)
 
 
 def open_queue(cluster):

@@ -28,7 +28,7 @@ from video.helpers import Video
 from video.reading import HEADER, fragment, get_media
 
 BINARY, PORT = os.path.abspath(sys.argv[1]), int(sys.argv[2])
-PATIENCE = int(os.environ.get("PATIENCE_SECONDS", 240))
+TIMEOUT = int(os.environ.get("TIMEOUT_SECONDS", 240))
 APIS, PEERS, ADMINS = ([f"127.0.0.1:{PORT + 3 * n + offset}" for n in range(4)] for offset in range(3))
 URLS = [f"http://{address}" for address in APIS]
 TOPIC, QUEUE_ARN = "arn:aws:sns:us-east-1:000000000000:topic.fifo", "arn:aws:sqs:us-east-1:000000000000:{}"
@@ -44,7 +44,7 @@ kinesis, sqs, sns = (client(URLS[0], service=service) for service in ("kinesis",
 video, nodes, urls = Video(Caller(URLS, "test", "test")), {}, {}
 
 
-until = functools.partial(wait.until, seconds=PATIENCE, pause=0.2, retry_on=(ClientError, OSError))
+until = functools.partial(wait.until, seconds=TIMEOUT, pause=0.2, retry_on=(ClientError, OSError))
 
 
 def start(n, park_after=3600):
@@ -70,7 +70,7 @@ def restart(park_after):
 
 def millrace(command, n=0):
     """The exit code and the output."""
-    done = subprocess.run([BINARY, *command.split(), "--server", PEERS[n]], env={}, text=True, timeout=PATIENCE + 300,
+    done = subprocess.run([BINARY, *command.split(), "--server", PEERS[n]], env={}, text=True, timeout=TIMEOUT + 300,
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     return done.returncode, done.stdout
 

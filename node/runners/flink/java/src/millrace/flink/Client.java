@@ -149,7 +149,7 @@ final class Client {
 
     /** Exponential back-off with jitter. */
     static final class Backoff {
-        private static final Duration PATIENCE = Duration.ofMinutes(10);
+        private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(10);
         private static final long PAUSE_MS_MAX = 2_000;
         private static final int FAILURES_PER_WARNING = 10;
 
@@ -159,7 +159,7 @@ final class Client {
 
         /** Waits before the next attempt, or throws if attempts have failed for too long. */
         void pause(String failure) throws IOException, InterruptedException {
-            if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+            if (System.nanoTime() - begun > RETRY_TIMEOUT.toNanos()) {
                 throw new IOException("gave up after " + failures + " retries: " + failure);
             }
             if (++failures % FAILURES_PER_WARNING == 0) {
