@@ -237,7 +237,7 @@ impl validation::Validate for {type_name} {{
         Ok(writeln!(
             self.out,
             "
-impl From<{type_name}> for protocol::Event<{type_name}> {{
+impl From<{type_name}> for protocol::StreamEvent<{type_name}> {{
     fn from(members: {type_name}) -> Self {{
         protocol::StreamEvent {{ name: {event:?}, members }}
     }}

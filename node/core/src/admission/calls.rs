@@ -5,7 +5,7 @@
 //! - An account that has many requests in progress must leave room for the others.
 //! - An account has a limit of calls per second.
 //! - While the node cannot keep up and several accounts call, all get the same bound on their work.
-//! The bound falls until the node keeps up, so it affects only the busiest accounts.
+//!   It falls until the node keeps up, so it affects only the busiest accounts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
