@@ -176,7 +176,7 @@ impl Group {
             }
             *asked = Some(now);
         }
-        self.await_successor();
+        self.expect_new_leader();
         let asked = self.raft.trigger().transfer_leader(to).await;
         self.dirty_flag.mark();
         asked.map_err(|_| ProposeError::Stopped)
@@ -188,7 +188,7 @@ impl Group {
     /// # Errors
     /// If the replica has stopped.
     pub async fn campaign(&self) -> Result<(), ProposeError> {
-        if !self.has_reached_floor() {
+        if !self.has_recovered_lost_entries() {
             return Ok(());
         }
         let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, None) else {

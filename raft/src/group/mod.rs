@@ -309,7 +309,7 @@ impl Group {
     }
 
     /// Whether the log again reaches the last entry that this replica may have lost.
-    pub(crate) fn has_reached_floor(&self) -> bool {
+    pub(crate) fn has_recovered_lost_entries(&self) -> bool {
         self.floor.is_none()
             || self.floor <= self.last_entry().map(|(i, term)| types::log_id(term, i))
     }

@@ -84,7 +84,7 @@ impl Group {
 
     /// Gives a chosen successor one lease to win. The leader and the followers of a quiet group
     /// have heard no leader for long, and would otherwise campaign while the votes are written.
-    pub(super) fn await_successor(&self) {
+    pub(super) fn expect_new_leader(&self) {
         self.note_leader();
     }
 

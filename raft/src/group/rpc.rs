@@ -3,7 +3,7 @@
 //!
 //! It is the receiving end of `network`. Before openraft sees a request, this file applies the
 //! checks that openraft lacks: the sender's epoch, the WAL's free space, and the leases that this
-//! replica has granted.
+//! replica has granted. A group's epoch counts its recoveries from a lost majority (`epoch.rs`).
 
 use std::io;
 use std::sync::Arc;
@@ -57,7 +57,8 @@ impl ReplicaService for Group {
     ) -> BoxFuture<'static, Result<pb::LogReply, Status>> {
         async move {
             let is_staying = !self.wants_to_close.load(Ordering::SeqCst);
-            let is_in_service = is_staying && self.fault().is_none() && self.has_reached_floor();
+            let is_in_service =
+                is_staying && self.fault().is_none() && self.has_recovered_lost_entries();
             let reply = describe_log(&self.deps, self.id, request.indexes).await?;
             Ok(pb::LogReply { is_in_service, ..reply })
         }
@@ -126,12 +127,12 @@ impl Group {
     async fn vote(&self, ballot: pb::Ballot) -> io::Result<Body> {
         self.check_epoch(ballot.vote.as_ref().map(|vote| vote.term))?;
         let request = wire::ballot_from_pb(ballot)?;
-        let Some(_ballot) = self.begin_ballot(&request) else {
+        let Some(_vote_guard) = self.begin_ballot(&request) else {
             return Ok(self.rejection());
         };
         self.has_had_election.store(true, Ordering::Release);
         if request.leadership_transfer {
-            self.await_successor();
+            self.expect_new_leader();
         }
         let response = self.raft.vote(request).await.map_err(io::Error::other)?;
         if response.vote_granted {
@@ -143,7 +144,7 @@ impl Group {
     async fn pre_vote(&self, ballot: pb::Ballot) -> io::Result<Body> {
         self.check_epoch(ballot.vote.as_ref().map(|vote| vote.term))?;
         let request = wire::ballot_from_pb(ballot)?;
-        let Some(_ballot) = self.begin_ballot(&request) else {
+        let Some(_vote_guard) = self.begin_ballot(&request) else {
             return Ok(self.rejection());
         };
         let response = self.raft.pre_vote(request).await.map_err(io::Error::other)?;
@@ -163,7 +164,7 @@ impl Group {
             // The request is stale: there is another leader.
             return Ok(Body::TransferReply(pb::TransferReply { accepted: false }));
         };
-        self.await_successor();
+        self.expect_new_leader();
         let outcome = self.raft.handle_transfer_leader(request).await.map_err(io::Error::other)?;
         Ok(Body::TransferReply(pb::TransferReply { accepted: outcome.is_ok() }))
     }

@@ -51,7 +51,7 @@ impl Groups {
 
     async fn is_certain(&self, id: GroupId, replicas: &[NodeId]) -> bool {
         if let Some(group) = self.get(id) {
-            return group.has_reached_floor();
+            return group.has_recovered_lost_entries();
         }
         let is_connected = |node: &NodeId| self.deps.peers.is_connected(*node);
         if !self.is_parked(id) || !replicas.iter().all(is_connected) {

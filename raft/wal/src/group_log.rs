@@ -62,7 +62,7 @@ impl GroupLog {
         let mut next = first.0;
         let mut rest = bodies.as_slice();
         while !rest.is_empty() || done.is_some() {
-            let count = self.shared.options.bodies_of_segment(rest, &self.shared.cipher);
+            let count = self.shared.options.count_fitting_in_segment(rest, &self.shared.cipher);
             let (part, others) = rest.split_at(count);
             let action = WriteAction::Append { first: next, bodies: part.to_vec() };
             let is_last = others.is_empty();

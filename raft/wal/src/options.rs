@@ -42,7 +42,7 @@ impl WalOptions {
     pub const ENTRY_BYTES_MAX: usize = 1024 * 1024 * 1024;
 
     /// Counts the leading bodies that fit into one empty segment. An oversize body goes alone.
-    pub(super) fn bodies_of_segment(&self, bodies: &[Bytes], cipher: &Cipher) -> usize {
+    pub(super) fn count_fitting_in_segment(&self, bodies: &[Bytes], cipher: &Cipher) -> usize {
         let mut left = self.body_bytes_max() + RECORD_HEADER_BYTES;
         let fits = |body: &&Bytes| {
             let rest = left.checked_sub(format::record_overhead(cipher) + body.len());

@@ -68,3 +68,12 @@ fn a_document_does_not_depend_on_the_budget_of_its_request() {
 fn a_string_is_never_parsed_as_a_document() {
     assert!(json::<Value>(r#"{"$serde_json::private::RawValue":"[0]"}"#).is_err());
 }
+
+/// A thread of the runtime has 2 MiB, and must keep half of that for the request's other frames.
+#[test]
+fn the_deepest_document_fits_on_the_stack() {
+    let nested = |depth| format!("{}0{}", r#"{"a":"#.repeat(depth), "}".repeat(depth));
+    let parse = move || [127, 128].map(|depth| json::<Value>(&nested(depth)).is_ok());
+    let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(parse).unwrap();
+    assert_eq!(thread.join().unwrap(), [true, false]);
+}

@@ -41,7 +41,7 @@ pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), 
     match reply.into_message().and_then(|reply: CatalogReply| reply.answer) {
         Some(CatalogAnswer::Done(_)) => Ok(()),
         Some(CatalogAnswer::Rejected(rejection)) => Err(match rejection.reason() {
-            RejectionReason::NodeIsAnother => RegistrationError::Rejected(number_taken(node_id)),
+            RejectionReason::NodeIdTaken => RegistrationError::Rejected(number_taken(node_id)),
             RejectionReason::NodeRemoved => RegistrationError::Removed(removed(node_id)),
             RejectionReason::NodeBelowLevel => {
                 RegistrationError::Rejected(below_level(node_id, &rejection.subject))

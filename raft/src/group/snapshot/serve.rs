@@ -4,6 +4,11 @@
 //! broken connection. This file validates the requests, gets the rows from the transfer's `sender`,
 //! reads their payloads, and applies the node's rate limit. The last chunk carries the snapshot's
 //! header.
+//!
+//! The group keeps changing during a transfer. So the rows are followed by *deltas*, the rows that
+//! each later checkpoint finds changed. The snapshot is *sealed* once its last log index is fixed.
+//! A receiver may list the payloads that it already *holds*, and those are omitted (`omit.rs`). It
+//! may also report that it downloads payloads *elsewhere*, from a follower (`download.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -219,7 +219,7 @@ impl BlobStore {
     /// # Errors
     /// Any error of the store.
     fn confirm_loaded(&self, group: GroupId) -> Result<(), CheckpointError> {
-        self.stop_keeping(group);
+        self.resume_file_cleanup(group);
         self.rows.confirm_loaded(group)?;
         if self.keeps_files(group) {
             return Ok(());
@@ -251,7 +251,7 @@ impl BlobStore {
     }
 
     /// Allows the group's files to be removed again, once it has a complete state or needs none.
-    fn stop_keeping(&self, group: GroupId) {
+    fn resume_file_cleanup(&self, group: GroupId) {
         self.keeping_files.lock().remove(&group);
         self.searches.lock().remove(&group);
     }
@@ -274,7 +274,7 @@ impl BlobStore {
         self.indexes.lock().remove(&group);
         self.staged.lock().remove(&group);
         self.rows.forget(group)?;
-        self.stop_keeping(group);
+        self.resume_file_cleanup(group);
         self.remove_files(group)
     }
 

@@ -75,7 +75,7 @@ impl BlobStore {
         let machine = machine(kind, loaded)?;
         self.rows.commit(group, header)?;
         self.staged.lock().remove(&group);
-        self.stop_keeping(group);
+        self.resume_file_cleanup(group);
         self.remove_unreferenced(group, &mut index)?;
         self.indexes.lock().insert(group, index);
         Ok(machine)
@@ -145,7 +145,7 @@ impl BlobStore {
             }
         }
         if log_continues(None) {
-            self.stop_keeping(group);
+            self.resume_file_cleanup(group);
         } else {
             self.keeping_files.lock().insert(group);
         }

@@ -49,14 +49,14 @@ pub(super) fn error(rejection: &CatalogRejection) -> ApiError {
         RejectionReason::MoveTaskRuns => errors::move_task_already_running(),
         RejectionReason::TooManyMoveTasks => errors::request_throttled(),
         RejectionReason::NoSuchMoveTask => errors::no_such_move_task(),
-        RejectionReason::MoveTaskRunsNot => errors::move_task_not_running(),
+        RejectionReason::MoveTaskNotRunning => errors::move_task_not_running(),
         RejectionReason::NoDeadLetterTarget
         | RejectionReason::DeadLetterTargetOfOtherAccount
         | RejectionReason::DeadLetterTargetOfOtherRegion
         | RejectionReason::DeadLetterTargetOfOtherType
         | RejectionReason::DeadLetterTargetDenies => of_attributes(rejection, None),
         RejectionReason::Unspecified
-        | RejectionReason::NodeIsAnother
+        | RejectionReason::NodeIdTaken
         | RejectionReason::ResourceChanged
         | RejectionReason::NodeRemoved
         | RejectionReason::NoSuchNode

@@ -24,7 +24,7 @@ impl CatalogCluster {
         let known = self.nodes.get(&node.node_id);
         // A different data directory has lost this node's votes, so it must not use its id.
         if known.is_some_and(|known| known.incarnation != node.incarnation) {
-            return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
+            return Err(rejection(RejectionReason::NodeIdTaken, node.node_id.to_string()));
         }
         let is_new = known.is_none();
         if known != Some(&node) {
@@ -60,7 +60,7 @@ impl CatalogCluster {
     pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> CatalogResult {
         let mut node = command.node.unwrap_or_default();
         if node.incarnation.is_empty() {
-            return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
+            return Err(rejection(RejectionReason::NodeIdTaken, node.node_id.to_string()));
         }
         self.check_level(&node)?;
         let same = |known: &&NodeRecord| known.incarnation == node.incarnation;
@@ -74,7 +74,7 @@ impl CatalogCluster {
         }
         if self.is_id_used(node.node_id) {
             // The largest id is taken.
-            return Err(rejection(RejectionReason::NodeIsAnother, node.node_id.to_string()));
+            return Err(rejection(RejectionReason::NodeIdTaken, node.node_id.to_string()));
         }
         self.changes.touch(RowName::Node(node.node_id));
         self.nodes.insert(node.node_id, node.clone());

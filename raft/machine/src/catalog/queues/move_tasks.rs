@@ -182,7 +182,7 @@ impl CatalogResources {
             return Err(rejection(RejectionReason::NoSuchMoveTask, arn::of_queue(&source)));
         };
         if task.status() != MoveStatus::Running {
-            return Err(rejection(RejectionReason::MoveTaskRunsNot, arn::of_queue(&source)));
+            return Err(rejection(RejectionReason::MoveTaskNotRunning, arn::of_queue(&source)));
         }
         let mut task = task.clone();
         self.change_move_task(cluster, task.number, |task| task.set_status(MoveStatus::Cancelling));

@@ -193,7 +193,7 @@ pub enum RejectionReason {
     /// There is no such resource.
     NoSuchResource = 3,
     /// The node id belongs to another data directory.
-    NodeIsAnother = 4,
+    NodeIdTaken = 4,
     /// There are no nodes to place a partition on.
     NoNodes = 5,
     /// A resource would exceed its limit on tags.
@@ -231,7 +231,7 @@ pub enum RejectionReason {
     /// There is no such move task.
     NoSuchMoveTask = 22,
     /// The move task has ended, or is about to.
-    MoveTaskRunsNot = 23,
+    MoveTaskNotRunning = 23,
     /// The resource has changed since the command was built.
     ResourceChanged = 24,
     /// The queue has no policy that a statement called `subject` could be removed from.
