@@ -174,6 +174,18 @@ mod tests {
         decode_item(text.as_bytes())
     }
 
+    /// A thread of the runtime has 2 MiB, and must keep half of that for the request's other frames.
+    #[test]
+    fn the_deepest_value_fits_on_the_stack() {
+        let nested =
+            format!("{}{}{}", r#"{"M":{"a":"#.repeat(200), r#"{"N":"1"}"#, "}}".repeat(200));
+        let parse =
+            move || api_wire::parsing::json::<wire::UncheckedAttributeValue>(&nested).map(drop);
+        let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(parse).unwrap();
+        let error = thread.join().unwrap().unwrap_err().to_string();
+        assert!(error.starts_with("recursion limit exceeded"), "{error}");
+    }
+
     #[test]
     fn an_item_is_shown_as_it_was_read() {
         let text = concat!(
