@@ -184,3 +184,9 @@ fn only_a_node_with_its_own_machine_takes_more_than_half_of_the_cpus() {
     assert_eq!(threads("millrace server --seeds 127.0.0.2:4567"), [1, 1, 4]);
     assert_eq!(threads("millrace dev"), [1, 1, 4]);
 }
+
+/// clap checks a subcommand only when it is used, and flags name each other by strings.
+#[test]
+fn all_commands_are_declared_consistently() {
+    Cli::command().debug_assert();
+}

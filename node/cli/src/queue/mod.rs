@@ -51,7 +51,7 @@ pub enum QueueSubcommand {
         queue: String,
         /// Count all dead letters by source, cause and hour.
         #[arg(long)]
-        #[arg(conflicts_with_all = ["follow", "Selector", "state", "source", "cause"])]
+        #[arg(conflicts_with_all = ["follow", "SelectorFlags", "state", "source", "cause"])]
         #[arg(conflicts_with_all = ["dead_since", "dead_until"])]
         summary: bool,
         /// How to show messages.
