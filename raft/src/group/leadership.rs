@@ -208,8 +208,8 @@ impl Group {
     /// if the replica has stopped.
     pub fn lead_or_follow(&self, timeout: Duration) -> BoxFuture<'_, Result<(), ProposeError>> {
         Box::pin(async move {
-            // A second campaign could depose the winner of the first. Its voters would then elect no
-            // other leader for one lease. If the first fails, `groups/elections.rs` tries again.
+            // A second campaign could depose the winner of the first. Its voters would then elect
+            // no other leader for one lease. If the first fails, `groups/elections.rs` tries again.
             if !self.has_had_election.swap(true, Ordering::AcqRel) {
                 self.campaign().await?;
             }

@@ -2,8 +2,9 @@
 //!
 //! serde compiles a type's decoder again for each parser, and the parser again for each member.
 //! With 450 operations and four parsers, that was the largest part of the binary. So types see only
-//! a [`Decoder`], and reach the parser through the trait objects of this file. `guard.rs` implements
-//! them once for each parser. Nothing is buffered: a value still goes straight into its type.
+//! a [`Decoder`], and reach the parser through the trait objects of this file. `guard.rs`
+//! implements them once for each parser. Nothing is buffered: a value still goes straight into its
+//! type.
 
 use std::fmt;
 

@@ -49,8 +49,8 @@ fn create<'a>(
                 CatalogAnswer::Resource(record) => return Ok(record),
                 CatalogAnswer::Rejected(rejection) => match rejection.reason() {
                     RejectionReason::ResourceDiffers => return Err(differs()),
-                    // This node has not applied the deletion yet, or the catalog remembers an earlier
-                    // attempt's rejection.
+                    // This node has not applied the deletion yet, or the catalog remembers an
+                    // earlier attempt's rejection.
                     RejectionReason::DeletedRecently if Instant::now() < until => {
                         request.catch_up().await?;
                         invocation = fresh_invocation(&request.backend.env);

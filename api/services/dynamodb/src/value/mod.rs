@@ -174,7 +174,8 @@ mod tests {
         decode_item(text.as_bytes())
     }
 
-    /// A thread of the runtime has 2 MiB, and must keep half of that for the request's other frames.
+    /// A thread of the runtime has 2 MiB, and must keep half of that for the request's other
+    /// frames.
     #[test]
     fn the_deepest_value_fits_on_the_stack() {
         let nested =

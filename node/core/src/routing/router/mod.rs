@@ -414,8 +414,8 @@ impl Router {
                 }
                 if let Some(counts) = counts.filter(|c| c.parked) {
                     let is_new = parked.insert(target, counts).is_none();
-                    // While a majority is parked, nothing can commit. The newest state wins, because a
-                    // replica may have been down when the group was last parked.
+                    // While a majority is parked, nothing can commit. The newest state wins,
+                    // because a replica may have been down when the group was last parked.
                     if parked.len() > replicas.len() / 2 {
                         return parked.into_values().max_by_key(|c| c.last);
                     }

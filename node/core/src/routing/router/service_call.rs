@@ -98,8 +98,8 @@ impl Router {
     ) -> BoxFuture<'_, Option<ServiceMessage>> {
         Box::pin(async move {
             let reply = async {
-                // A link connects at its first use. Waiting for it is useful only while another link to
-                // the node is up.
+                // A link connects at its first use. Waiting for it is useful only while another
+                // link to the node is up.
                 while node != self.peers.node_id() && !self.peers.services(node)?.is_connected() {
                     tokio::time::sleep(RETRY.pause(0)).await;
                     if !self.peers.is_connected(node) {

@@ -209,7 +209,8 @@ impl WorkerFrame {
                     biased;
                     () = self.stop.cancelled() => return,
                     Some(ended) = turns.join_next() => {
-                        // Turns catch their panics, so a join fails only when the runtime shuts down.
+                        // Turns catch their panics, so a join fails only when the runtime shuts
+                        // down.
                         let Ok((id, pause)) = ended else { return };
                         schedule.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
                     }
