@@ -42,7 +42,7 @@ pub enum VideoOp {
     /// Makes a fragment visible, and reserves a number for the next one.
     #[prost(message, tag = "4")]
     Close(Box<CloseFragment>),
-    /// Records that this [connection](Close::connection) has ended cleanly.
+    /// Records that this [connection](CloseFragment::connection) has ended cleanly.
     #[prost(message, tag = "5")]
     End(u64),
     /// Removes the notifications up to this number.
