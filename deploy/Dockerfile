@@ -17,7 +17,8 @@ WORKDIR /source
 COPY . .
 ENV CARGO_INCREMENTAL=0
 # `pgo` gives the fastest binary. `dist` builds in half the time and runs no cluster, and its binary
-# is about a tenth slower. `dev` builds soonest, but is unoptimised: it is for trying Millrace.
+# is about a tenth slower. Both can take more than 13 GiB of memory, and `release` takes much less.
+# `dev` builds soonest, but is unoptimised: it is for trying Millrace.
 ARG PROFILE=pgo
 RUN if [ "$PROFILE" = pgo ]; then deploy/image/build /out/millrace; \
     else cargo build --profile "$PROFILE" --locked -p node \

@@ -28,7 +28,7 @@ x-node: &node
 services:
   node1:
     <<: *node
-    build: {context: ../.., dockerfile: deploy/Dockerfile, args: {PROFILE: dist}}
+    build: {context: ../.., dockerfile: deploy/Dockerfile, args: {PROFILE: release}}
     command: [server, --node-id=1, --advertise=node1]
     ports: ["127.0.0.1:4566:4566"]
     volumes: ["node1:/var/lib/millrace"]

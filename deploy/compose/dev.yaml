@@ -7,7 +7,7 @@
 name: millrace-dev
 services:
   millrace:
-    # Unoptimised, so that the first build is short. For load tests, use `PROFILE: dist`.
+    # Unoptimised, so that the first build is short. For load tests, use `PROFILE: release`.
     image: millrace:unoptimised
     build: {context: ../.., dockerfile: deploy/Dockerfile, args: {PROFILE: dev}}
     environment:
