@@ -7,6 +7,7 @@
 
 use std::collections::BTreeSet;
 use std::io;
+use std::time::Duration;
 
 use openraft::async_runtime::WatchReceiver;
 use openraft::entry::RaftEntry;
@@ -17,7 +18,11 @@ use super::Group;
 use super::log::LogStore;
 use super::proposer::with_lease;
 use super::types::{Membership, RaftLogEntry, log_id};
+use crate::peers::Peers;
 use crate::types::NodeId;
+
+/// How often a new group's first candidate checks its links.
+const LINK_CHECK_INTERVAL: Duration = Duration::from_millis(10);
 
 type MemberChanges = ChangeMembers<NodeId, EmptyNode>;
 
@@ -117,8 +122,23 @@ pub enum ReplicaOrigin {
 pub struct InitialMembers {
     /// All initial members, including this node. Every one of them has the same set.
     pub members: BTreeSet<NodeId>,
-    /// Whether this node campaigns at once. The others wait for an election timeout.
+    /// Whether this node campaigns as soon as it reaches a majority. Opening waits for that, for at
+    /// most one election timeout. The others campaign only after that timeout.
     pub first: bool,
+}
+
+impl InitialMembers {
+    /// Returns once vote requests can reach a majority. In a new cluster, the other nodes reject
+    /// links until they learn its id. A campaign before then would cost an election timeout.
+    pub(super) async fn wait_for_majority(&self, peers: &Peers) {
+        let is_reachable = |node: &&NodeId| {
+            **node == peers.node_id()
+                || peers.control(**node).is_some_and(|link| link.is_connected())
+        };
+        while self.members.iter().filter(is_reachable).count() <= self.members.len() / 2 {
+            tokio::time::sleep(LINK_CHECK_INTERVAL).await;
+        }
+    }
 }
 
 /// The entry that each member of a new group begins its log with.

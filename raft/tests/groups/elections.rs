@@ -36,6 +36,33 @@ async fn open(node: &TestNode, first: bool, ids: std::ops::Range<u64>) -> Vec<Ar
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_new_group_needs_no_election_timeout_if_its_majority_connects_late() {
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
+    let (one, two) = tokio::join!(node(0), node(1));
+    // As in a bootstrap, the second node rejects links until it learns the cluster's id.
+    two.peers.set_cluster("");
+    connect_all(&[&one, &two]);
+    let started_at = tokio::time::Instant::now();
+    let late = async {
+        tokio::time::sleep(Duration::from_millis(300)).await;
+        two.peers.set_cluster(&one.peers.cluster());
+        open(&two, false, 1..2).await
+    };
+    let (first, _) = tokio::join!(open(&one, true, 1..2), late);
+    first[0].wait_for_leader(TIMEOUT).await.unwrap();
+    // Time is paused, so the machine's speed does not matter.
+    assert!(started_at.elapsed() < first[0].lease(), "{:?}", started_at.elapsed());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_first_replica_of_a_new_group_opens_without_a_majority() {
+    let directory = tempfile::tempdir().unwrap();
+    let alone = start(NODES[0], directory.path(), Arc::new(MemoryStore::default())).await;
+    tokio::time::timeout(TIMEOUT, open(&alone, true, 1..2)).await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
 async fn groups_without_a_majority_do_not_block_other_elections() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));

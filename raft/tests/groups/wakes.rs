@@ -81,6 +81,8 @@ async fn a_new_leader_wakes_its_workers() {
     assert_eq!(next(&mut listener).await, [GROUP], "all groups at first");
     assert_eq!(second.is_leader_now(), Some(false));
 
+    // The successor needs a link of its own to ask for votes. A ready node has one.
+    wait_until("no connection", || nodes[1].peers.is_connected(NODES[0])).await;
     first.transfer_leadership(NODES[1]).await.unwrap();
     assert_eq!(next(&mut listener).await, [GROUP]);
     wait_until("it does not know who leads", || second.is_leader_now().is_some()).await;

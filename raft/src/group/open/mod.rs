@@ -196,6 +196,11 @@ pub(crate) async fn open(
         probe.opened(id, kept);
     }
     if let Some(initial) = new_group {
+        if initial.first {
+            let timeout = Duration::from_millis(deps.timing.election_timeout_ms);
+            // After the timeout, the other members campaign too, and may need this replica's vote.
+            let _ = tokio::time::timeout(timeout, initial.wait_for_majority(&deps.peers)).await;
+        }
         members::append_first_entry(&mut log, &initial.members).await?;
     }
     let group = opening.start(log, replica, vote, opened_in, floor, prelude).await?;

@@ -7,7 +7,6 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
-use std::time::Duration;
 
 use raft::env::{BoxFuture, ConnectionCaller, Env};
 use raft::group::{Group, OpenError, RaftTiming};
@@ -130,15 +129,6 @@ pub(crate) fn connect_all(nodes: &[&TestNode]) {
 pub(crate) async fn open(node: &TestNode) -> Result<Arc<Group>, OpenError> {
     let initial =
         InitialMembers { members: BTreeSet::from(NODES), first: node.peers.node_id() == NODES[0] };
-    if initial.first {
-        let connected = async {
-            while !node.peers.known().into_iter().all(|other| node.peers.is_connected(other)) {
-                tokio::time::sleep(Duration::from_millis(1)).await;
-            }
-        };
-        // Some nodes may never be reachable.
-        let _ = tokio::time::timeout(Duration::from_millis(500), connected).await;
-    }
     node.groups
         .open(GROUP, MachineKind::Queue, &NODES, None, ReplicaOrigin::Bootstrap(initial))
         .await
