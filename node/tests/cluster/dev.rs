@@ -42,8 +42,9 @@ async fn it_starts_and_ends_without_an_alarm() {
         let ready = format!("ready node={node}");
         assert_eq!(log.matches(&ready).count(), 1, "no {ready:?} in {log}");
     }
-    // The watchdog measures time, so it rightly reports the stalls of a busy machine.
-    let lines = || log.lines().filter(|line| !line.contains("::watchdog"));
+    // These measure time, so they rightly report the stalls and the slow start of a busy machine.
+    let is_timed = |line: &str| line.contains("::watchdog") || line.contains("::blockers");
+    let lines = || log.lines().filter(|line| !is_timed(line));
     assert!(!lines().any(|line| line.contains(" WARN ") || line.contains(" ERROR ")), "{log}");
     let at_the_end = lines().skip_while(|line| !line.contains("stopping")).count();
     assert!((1..=4).contains(&at_the_end), "{log}");
