@@ -13,7 +13,8 @@ pub(crate) struct TimingFlags {
     #[arg(default_value_t = RaftTiming::default().heartbeat_ms)]
     heartbeat_ms: u64,
     /// How long followers wait for a silent leader before they elect another, in milliseconds.
-    /// Raise it if an overloaded machine causes elections. Use the same value on all nodes.
+    /// Raise it if an overloaded machine causes elections, or if disks are too slow to finish one.
+    /// Use the same value on all nodes.
     #[arg(long, env = "MILLRACE_ELECTION_TIMEOUT_MS", value_name = "MS")]
     #[arg(default_value_t = RaftTiming::default().election_timeout_ms)]
     election_timeout_ms: u64,
