@@ -7,6 +7,8 @@
 
 use std::collections::BTreeSet;
 use std::io;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use openraft::async_runtime::WatchReceiver;
@@ -18,7 +20,6 @@ use super::Group;
 use super::log::LogStore;
 use super::proposer::with_lease;
 use super::types::{Membership, RaftLogEntry, log_id};
-use crate::peers::Peers;
 use crate::types::NodeId;
 
 /// How often a new group's first candidate checks its links.
@@ -122,23 +123,30 @@ pub enum ReplicaOrigin {
 pub struct InitialMembers {
     /// All initial members, including this node. Every one of them has the same set.
     pub members: BTreeSet<NodeId>,
-    /// Whether this node campaigns as soon as it reaches a majority. Opening waits for that, for at
-    /// most one election timeout. The others campaign only after that timeout.
+    /// Whether this node campaigns as soon as it reaches a majority. The others wait for an
+    /// election timeout.
     pub first: bool,
 }
 
-impl InitialMembers {
-    /// Returns once vote requests can reach a majority. In a new cluster, the other nodes reject
-    /// links until they learn its id. A campaign before then would cost an election timeout.
-    pub(super) async fn wait_for_majority(&self, peers: &Peers) {
-        let is_reachable = |node: &&NodeId| {
-            **node == peers.node_id()
-                || peers.control(**node).is_some_and(|link| link.is_connected())
-        };
-        while self.members.iter().filter(is_reachable).count() <= self.members.len() / 2 {
+/// Starts a new group's first election in the background, once vote requests can reach a majority.
+/// In a new cluster, the other nodes reject links until they learn its id, and a lost campaign
+/// costs an election timeout. After that timeout, `groups/elections.rs` takes over.
+pub(super) fn campaign_when_connected(group: &Arc<Group>, members: BTreeSet<NodeId>) {
+    let (peers, timeout, group) = (group.deps.peers.clone(), group.lease, Arc::downgrade(group));
+    let is_reachable = move |node: &&NodeId| {
+        **node == peers.node_id() || peers.control(**node).is_some_and(|link| link.is_connected())
+    };
+    tokio::spawn(tokio::time::timeout(timeout, async move {
+        while members.iter().filter(&is_reachable).count() <= members.len() / 2 {
             tokio::time::sleep(LINK_CHECK_INTERVAL).await;
         }
-    }
+        if let Some(group) = group.upgrade()
+            && !group.has_had_election.load(Ordering::Acquire)
+        {
+            // If the replica has stopped since, others will be elected.
+            let _ = group.campaign().await;
+        }
+    }));
 }
 
 /// The entry that each member of a new group begins its log with.

@@ -83,7 +83,7 @@ impl Groups {
             self.evicted_logs.restore(&self.deps.wal, id).await.map_err(unreadable)?;
             open(&self.deps, id, kind, replicas, prelude, &origin, closed).await
         };
-        let opened = opened.await.map(Arc::new);
+        let opened = opened.await;
         if let Ok(group) = &opened {
             self.open.write().insert(id, group.clone());
             self.parked.remove(id);

@@ -56,10 +56,12 @@ async fn a_new_group_needs_no_election_timeout_if_its_majority_connects_late() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_first_replica_of_a_new_group_opens_without_a_majority() {
+async fn the_first_replica_of_a_new_group_opens_without_waiting_for_a_majority() {
     let directory = tempfile::tempdir().unwrap();
     let alone = start(NODES[0], directory.path(), Arc::new(MemoryStore::default())).await;
-    tokio::time::timeout(TIMEOUT, open(&alone, true, 1..2)).await.unwrap();
+    let started_at = tokio::time::Instant::now();
+    let opened = open(&alone, true, 1..2).await;
+    assert!(started_at.elapsed() < opened[0].lease(), "{:?}", started_at.elapsed());
 }
 
 #[tokio::test(start_paused = true)]

@@ -162,7 +162,7 @@ pub(crate) async fn open(
     prelude: Option<Arc<BatchPrelude>>,
     origin: &ReplicaOrigin,
     closed: CloseReason,
-) -> Result<Group, OpenError> {
+) -> Result<Arc<Group>, OpenError> {
     let mut log =
         LogStore::new(deps.wal.group(id), deps.env.io.clone()).with_probe(deps.env.probe.clone());
     let opening = ReplicaOpener { deps, id, kind, replicas, closed };
@@ -196,17 +196,11 @@ pub(crate) async fn open(
         probe.opened(id, kept);
     }
     if let Some(initial) = new_group {
-        if initial.first {
-            let timeout = Duration::from_millis(deps.timing.election_timeout_ms);
-            // After the timeout, the other members campaign too, and may need this replica's vote.
-            let _ = tokio::time::timeout(timeout, initial.wait_for_majority(&deps.peers)).await;
-        }
         members::append_first_entry(&mut log, &initial.members).await?;
     }
-    let group = opening.start(log, replica, vote, opened_in, floor, prelude).await?;
-    if new_group.is_some_and(|initial| initial.first) {
-        // If the replica has stopped since, others will be elected.
-        let _ = group.campaign().await;
+    let group = Arc::new(opening.start(log, replica, vote, opened_in, floor, prelude).await?);
+    if let Some(initial) = new_group.filter(|initial| initial.first) {
+        members::campaign_when_connected(&group, initial.members.clone());
     }
     Ok(group)
 }
